@@ -305,6 +305,32 @@ public final class LogView {
         return next == offset ? begin : offset;
     }
 
+    /** The size of the batches from the one that contains {@code from} on, up to an offset at which a batch ends. */
+    public long bytesBetween(long from, long to) throws IOException {
+        long bytes = (long) positionOf(to) - positionOf(from);
+        for (int index = segmentOf(from); index < segmentOf(to); index++) {
+            bytes += bytes(index);
+        }
+        return bytes;
+    }
+
+    /** Where in its segment the first batch begins that ends above an offset. */
+    private int positionOf(long offset) throws IOException {
+        int index = segmentOf(offset);
+        Segment segment = segments[index];
+        int limit = bytes(index);
+        if (limit == 0 || offset <= segment.baseOffset()) {
+            return 0;
+        }
+        BatchCursor batches = segment.cursor(segment.floorPosition(offset, limit), limit);
+        while (batches.next()) {
+            if (batches.header().nextOffset() > offset) {
+                return batches.position();
+            }
+        }
+        return limit;
+    }
+
     /** If the log was truncated since this view was created, other bytes may be where the view expects batches. */
     boolean wasTruncated() {
         return changes.cuts() != cutsBefore;

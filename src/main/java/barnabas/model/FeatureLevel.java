@@ -48,8 +48,11 @@ public final class FeatureLevel {
     /** From this level on, topics can be tiered, and logs have two starts (rule U5). */
     public static final int TIERING = 4;
 
+    /** From this level on, objects in the store have generations, so that switching off deletes them all (rule U34). */
+    public static final int STORE_GENERATIONS = 5;
+
     /** The highest level that this version supports. */
-    public static final int NEWEST = 4;
+    public static final int NEWEST = 5;
 
     private FeatureLevel() {}
 

@@ -87,7 +87,7 @@ record OffsetSearch(Published now, IsolationLevel isolation) {
     }
 
     private OffsetAndTimestamp uploaded(RemotePartition remote, long timestamp) throws NotLoadedException {
-        List<RemoteSegment> segments = remote.reads().log().segments();
+        List<RemoteSegment> segments = remote.uploaded().segments();
         Position end = segments.isEmpty()
                 ? Position.START
                 : segments.get(segments.size() - 1).end();

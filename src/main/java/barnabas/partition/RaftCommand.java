@@ -11,6 +11,7 @@ import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
@@ -91,6 +92,9 @@ sealed interface RaftCommand extends ReplicaCommand {
 
     /** Whether the controller has confirmed that the records below this offset are to be deleted (rule U20). */
     record SwitchOffChecked(RemotePartition leadership, boolean isConfirmed, long localStart) implements OfStore {}
+
+    /** The copies from before this generation can be deleted. Empty if there is nothing to delete (rule U34). */
+    record GenerationBegun(RemotePartition leadership, OptionalInt generation) implements OfStore {}
 
     record RemoteDeleted(RemotePartition leadership) implements OfStore {}
 

@@ -76,7 +76,7 @@ final class RaftDriver {
         this.proposer = new Proposer(storage, mailbox, node, loop, outputs, appender, requests, leaderBatches);
         this.transfers = new LeadershipTransfers(shared.brokerId(), node, outputs, requests);
         this.flushChanges = new FlushChanges(storage, mailbox, appender);
-        this.tiering = new Tiering(shared, id, mailbox, node, appender, outputs.readers());
+        this.tiering = new Tiering(shared, id, mailbox, node, appender, outputs);
     }
 
     /** From here on, readers see each change. */

@@ -1,5 +1,7 @@
 package barnabas.partition;
 
+import static barnabas.tier.RemotePartition.UNKNOWN;
+
 import barnabas.config.TopicSettings.Tiering.Mode;
 import barnabas.consensus.Input;
 import barnabas.consensus.RaftNode;
@@ -32,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  * one request to the store at a time, and nothing else in the replica waits for it. Used by the replica's actor only.
  */
 final class Tiering {
-    private static final long UNKNOWN = -1;
-
     /** After a local segment could not be read, or the controller has not confirmed a switch. */
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
 
@@ -43,6 +43,7 @@ final class Tiering {
     private final ReplicaMailbox mailbox;
     private final RaftNode node;
     private final LogAppender appender;
+    private final RaftOutputs outputs;
     private final ReaderView readers;
 
     /** Null unless this replica leads a tiered partition, and has committed all that it has inherited. */
@@ -62,6 +63,12 @@ final class Tiering {
     /** Uploads go first, so that the local start moves once over all that is due. But they may never catch up. */
     private boolean dropIsOverdue;
 
+    /** Whether the deletion of the copies after a switch off has been tried, until retention runs again. */
+    private boolean copiesTried;
+
+    /** Whether the topic was tiered at the last step. */
+    private boolean wasEnabled;
+
     private boolean settingsAreCurrent;
 
     Tiering(
@@ -70,21 +77,26 @@ final class Tiering {
             ReplicaMailbox mailbox,
             RaftNode node,
             LogAppender appender,
-            ReaderView readers) {
+            RaftOutputs outputs) {
         this.storage = shared.tiering();
         this.clock = shared.clock();
         this.id = id;
         this.mailbox = mailbox;
         this.node = node;
         this.appender = appender;
-        this.readers = readers;
+        this.outputs = outputs;
+        this.readers = outputs.readers();
     }
 
     /** Begins what the last step of consensus has made possible. */
     void afterStep() {
         ReplicaStatus status = readers.status();
         boolean isNeeded = status.coversElection() && (usesStore() || hasRemoteRecords());
-        if (remote != null && (!isNeeded || remote.leaderEpoch() != status.leaderEpoch())) {
+        boolean isEnabled = readers.settings().tiering().enabled();
+        // The log may have been compacted meanwhile, so its copies have to be compared again (rule U32).
+        boolean isOnAgain = isEnabled && !wasEnabled;
+        wasEnabled = isEnabled;
+        if (remote != null && (!isNeeded || isOnAgain || remote.leaderEpoch() != status.leaderEpoch())) {
             end();
         }
         if (!isNeeded) {
@@ -104,7 +116,7 @@ final class Tiering {
         return readers.settings().tiering().mode();
     }
 
-    /** After a switch off, the store still has copies of local records, which go as the log start passes them. */
+    /** After a switch off, the store still has copies of local records, which have to be deleted. */
     private boolean usesStore() {
         return mode() == Mode.SWITCHED_OFF ? storage.hasStore() : mode() != Mode.OFF;
     }
@@ -135,7 +147,26 @@ final class Tiering {
         } else if (mode() == Mode.COPYING) {
             beginCopyOrDrop(leading, status);
         } else if (mode() == Mode.READ_ONLY && nextUpload == UNKNOWN) {
-            await(leading, leading.list(), next -> new RaftCommand.RemoteEndKnown(leading, next));
+            await(leading, leading.list(appender.view()), next -> new RaftCommand.RemoteEndKnown(leading, next));
+        } else if (!copiesTried && mayDeleteCopies()) {
+            copiesTried = true;
+            await(leading, leading.beginGeneration(), begun -> new RaftCommand.GenerationBegun(leading, begun));
+        }
+    }
+
+    /** Rule U34: no later leader may have a log start below its local start. */
+    private boolean mayDeleteCopies() {
+        ReplicaStatus status = readers.status();
+        return mode() == Mode.SWITCHED_OFF
+                && !hasRemoteRecords()
+                && (!status.starts().isExplicit()
+                        || status.recordedLogStart() >= status.starts().logStart());
+    }
+
+    /** Rule U34: the lease shows that each later leader lists the store after this generation has begun. */
+    private void deleteCopiesBefore(RemotePartition leading, int generation) {
+        if (mayDeleteCopies() && node.admission(outputs.context()) == RaftNode.Admission.OPEN) {
+            await(leading, leading.deleteCopiesBefore(generation), done -> new RaftCommand.RemoteDeleted(leading));
         }
     }
 
@@ -144,7 +175,10 @@ final class Tiering {
         if (dropDue > status.starts().localStart() && (dropIsOverdue || !uploads || nextUpload >= dropDue)) {
             Set<BrokerId> replicas =
                     status.membership().voters().stream().map(ReplicaId::broker).collect(Collectors.toSet());
-            await(leading, leading.confirmBelow(dropDue, replicas), start -> new RaftCommand.Confirmed(leading, start));
+            await(
+                    leading,
+                    leading.confirmBelow(appender.view(), dropDue, replicas),
+                    start -> new RaftCommand.Confirmed(leading, start));
             dropDue = 0;
         } else if (uploads) {
             await(
@@ -191,6 +225,8 @@ final class Tiering {
             return mode() == Mode.COPYING ? new Input.DropLocal(confirmed.localStart()) : null;
         } else if (result instanceof RaftCommand.SwitchOffChecked checked) {
             return new Input.DeleteRecords(checked.localStart(), true);
+        } else if (result instanceof RaftCommand.GenerationBegun begun) {
+            begun.generation().ifPresent(generation -> deleteCopiesBefore(begun.leadership(), generation));
         }
         return null;
     }
@@ -221,6 +257,7 @@ final class Tiering {
         long localStart = node.starts().localStart();
         nextUpload = UNKNOWN;
         deletionTried = 0;
+        copiesTried = false;
         dropIsOverdue = dropDue > localStart;
         // Control batches at the end stay, because clients see the log end before them, also after a restart.
         dropDue = Math.min(due.byLocalRetention(), readers.published().latestStableOffset());
@@ -256,6 +293,7 @@ final class Tiering {
             mailbox.cancel(RaftCommand.Tick.STORE);
             nextUpload = UNKNOWN;
             deletionTried = 0;
+            copiesTried = false;
             dropDue = 0;
         }
     }

@@ -35,6 +35,7 @@ final class NodeTiering {
                         disk::clusterId,
                         cluster::online,
                         new SwitchOffCheck(cluster::image, metadata::controller)::confirmOff,
+                        () -> disk.directory().meta().formatVersion(),
                         disk.events(),
                         clock),
                 config.tiering().cacheBytes());

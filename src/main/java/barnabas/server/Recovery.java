@@ -1,7 +1,9 @@
 package barnabas.server;
 
 import barnabas.broker.InitialVoters;
+import barnabas.config.BrokerConfigLayers;
 import barnabas.config.ConfigException;
+import barnabas.config.TopicConfigs;
 import barnabas.consensus.ReplicaId;
 import barnabas.controller.MetadataCodec;
 import barnabas.log.ForcedMembership;
@@ -52,13 +54,16 @@ import org.apache.kafka.common.Uuid;
  * epoch. This commits everything in the log. Records that only the lost replicas had are lost. Afterwards the broker
  * leads these partitions alone, and adds other replicas as the metadata say (rule M4).
  *
- * <p>Blocks. A partition is not changed if it has a majority without the lost brokers, or if another surviving broker
+ * <p>Blocks. A partition is not changed if several of its voters are a majority without the lost brokers, or if another surviving broker
  * could recover it.
  */
 public final class Recovery implements AutoCloseable {
     /** What happens to a partition. */
     public enum Verdict {
-        /** Its majority is lost, and this is the only replica left. */
+        /**
+         * Its majority is lost, and this is the only replica left. Or it has no other voter, and this replica may be an
+         * older copy.
+         */
         RECOVER,
         /**
          * Its leader has contradicted committed records (rule A1). This replica's log is moved aside, and the leader's
@@ -101,15 +106,19 @@ public final class Recovery implements AutoCloseable {
     private final Set<BrokerId> lost;
     private final SegmentFiles files = new SegmentFiles(64);
     private final List<PartitionPlan> plans = new ArrayList<>();
+    private final NodeConfig config;
     private final NodeStorage storage;
+    private final RecoveryStore store;
     /**
      * If {@code state.log} is damaged, this is an id that no partition knows, because the votes of this directory are
      * lost.
      */
     private ReplicaId self;
 
-    private Recovery(NodeStorage storage, Set<BrokerId> lost) {
+    private Recovery(NodeConfig config, NodeStorage storage, Set<BrokerId> lost) {
+        this.config = config;
         this.storage = storage;
+        this.store = new RecoveryStore(config.tiering().store(), storage::clusterId);
         this.lost = Set.copyOf(lost);
         this.self = storage.stateLog().damage().isEmpty()
                 ? storage.self()
@@ -133,7 +142,7 @@ public final class Recovery implements AutoCloseable {
             throw new ConfigException("data-dir=" + config.dataDir()
                     + " does not exist: set barnabas.data-dir or BARNABAS_DATA_DIR as the broker has it");
         }
-        Recovery recovery = new Recovery(NodeStorage.openToRecover(config), lost);
+        Recovery recovery = new Recovery(config, NodeStorage.openToRecover(config), lost);
         try {
             recovery.examine();
             return recovery;
@@ -148,6 +157,11 @@ public final class Recovery implements AutoCloseable {
      */
     public List<PartitionPlan> plans() {
         return List.copyOf(plans);
+    }
+
+    /** What the store has of the partitions that are to be recovered. */
+    public RecoveryStore store() {
+        return store;
     }
 
     /** The user who has to run a recovery, because even {@link #open} writes. Empty for the user of this process. */
@@ -177,7 +191,7 @@ public final class Recovery implements AutoCloseable {
                         .map(places -> new PartitionId(topic.name(), places.partition(), topic.id()))
                         .forEach(id -> {
                             known.add(id.topicIdPartition());
-                            plans.add(planFor(id, image));
+                            plans.add(planFor(id, topic, image));
                         }));
         directory().partitions().stream()
                 .filter(folder -> !known.contains(folder.key()))
@@ -191,9 +205,14 @@ public final class Recovery implements AutoCloseable {
     }
 
     /** Without a folder, the log is empty. The partition needs a leader all the same. */
-    private PartitionPlan planFor(PartitionId id, MetadataImage image) {
+    private PartitionPlan planFor(PartitionId id, TopicImage topic, MetadataImage image) {
         try (PartitionLog log = openLog(id)) {
-            return planFor(id, log, InitialVoters.listFor(image, id, self));
+            PartitionPlan plan = planFor(id, log, InitialVoters.listFor(image, id, self));
+            if (plan.verdict() == Verdict.RECOVER) {
+                BrokerConfigLayers defaults = image.configLayers(self.broker(), BrokerKeys.of(config));
+                store.compare(id, log.view(), TopicConfigs.settings(topic.configs(), defaults));
+            }
+            return plan;
         } catch (IOException damaged) {
             return new PartitionPlan(
                     id, Verdict.UNREADABLE, List.of(), Position.START, String.valueOf(damaged.getMessage()));
@@ -209,6 +228,14 @@ public final class Recovery implements AutoCloseable {
         List<BrokerId> brokers = voters.stream().map(ReplicaId::broker).toList();
         if (brokers.stream().noneMatch(here::equals)) {
             return new PartitionPlan(id, Verdict.STRANGER, brokers, log.position(), "this broker is not a voter of it");
+        }
+        if (voters.equals(List.of(self))) {
+            return new PartitionPlan(
+                    id,
+                    Verdict.RECOVER,
+                    brokers,
+                    log.position(),
+                    "it has no other voter: its epoch is raised, in case this data is an older copy");
         }
         if (left.size() > voters.size() / 2) {
             return storage.stateLog().state(id.topicIdPartition()).contradicted()
@@ -306,12 +333,21 @@ public final class Recovery implements AutoCloseable {
     }
 
     /**
-     * Carries out what {@link #plans} says. The result is on disk when this returns. A second run finds nothing left
-     * to do.
+     * Carries out what {@link #plans} says. The result is on disk when this returns. A second run only raises the
+     * epochs again.
+     *
+     * @throws ConfigException if a partition has no epoch left. Nothing is changed then
      */
     public void apply() {
         List<PartitionPlan> wanted =
                 plans.stream().filter(PartitionPlan::needsChange).toList();
+        for (PartitionPlan plan : wanted) {
+            if (plan.verdict() == Verdict.RECOVER && nextEpoch(plan) >= Position.RESERVED_EPOCHS_FROM) {
+                throw new ConfigException("partition " + plan.partition() + " would need the epoch " + nextEpoch(plan)
+                        + " to get above those of its log and of the store, but epochs end at "
+                        + Position.RESERVED_EPOCHS_FROM);
+            }
+        }
         try {
             recordRecovery(wanted);
             if (storage.stateLog().damage().isPresent()) {
@@ -322,7 +358,7 @@ public final class Recovery implements AutoCloseable {
                 if (plan.verdict() == Verdict.REPLACE) {
                     replace(plan.partition());
                 } else {
-                    recover(plan.partition());
+                    recover(plan.partition(), (int) nextEpoch(plan));
                 }
             }
         } catch (IOException e) {
@@ -343,10 +379,15 @@ public final class Recovery implements AutoCloseable {
                 .join();
     }
 
-    private void recover(PartitionId id) throws IOException {
+    /** Rule U4. The store has the epochs of earlier recoveries from the same copy. */
+    private long nextEpoch(PartitionPlan plan) {
+        int term = storage.stateLog().state(plan.partition().topicIdPartition()).term();
+        int highest = Math.max(Math.max(term, plan.end().epoch()), store.highestEpoch(plan.partition()));
+        return (long) highest + Position.EPOCHS_PER_RECOVERY;
+    }
+
+    private void recover(PartitionId id, int epoch) throws IOException {
         try (PartitionLog log = openLog(id)) {
-            ReplicaRecord before = storage.stateLog().state(id.topicIdPartition());
-            int epoch = Math.max(before.term(), log.position().epoch()) + Position.EPOCHS_PER_RECOVERY;
             // The vote comes first. Even if this is interrupted, the replica votes for no other broker in that epoch.
             Vote vote = new Vote(self.broker(), self.directoryId());
             storage.stateLog()
@@ -387,6 +428,7 @@ public final class Recovery implements AutoCloseable {
 
     @Override
     public void close() {
+        store.close();
         storage.close();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +15,17 @@ final class KnownDamage {
 
     private final RemoteReader reader;
     private final RemoteList list;
+    private final CopyCheck copyCheck;
 
     /** The offsets at which readers have failed, with the causes. */
     private final NavigableMap<Long, String> found = new ConcurrentSkipListMap<>();
 
     private volatile long recheckNanos = System.nanoTime();
 
-    KnownDamage(RemoteReader reader, RemoteList list) {
+    KnownDamage(RemoteReader reader, RemoteList list, CopyCheck copyCheck) {
         this.reader = reader;
         this.list = list;
+        this.copyCheck = copyCheck;
     }
 
     void add(long offset, RemoteDamageException damage) {
@@ -31,25 +34,38 @@ final class KnownDamage {
         }
     }
 
-    /** Names a gap, or else what a reader has found. Null if there is neither. Does not block. */
-    @Nullable String first() {
+    /** Whether {@link #first} is a gap for which the store has two histories (rule U33). Does not block. */
+    boolean isCollision() {
+        return copyCheck.stopCause() == null
+                && firstGap().filter(gap -> list.collidesAt(gap.from())).isPresent();
+    }
+
+    private Optional<RemoteLog.Gap> firstGap() {
         RemoteLog log = list.known();
         LogOffsets offsets = list.offsets();
-        List<RemoteLog.Gap> gaps = log == null ? List.of() : log.gaps(offsets.logStart(), offsets.localStart());
-        if (!gaps.isEmpty()) {
-            return reader.describe(gaps.get(0));
+        return log == null
+                ? Optional.empty()
+                : log.gaps(offsets.logStart(), offsets.localStart()).stream().findFirst();
+    }
+
+    /** Names what stops the uploads, a gap, or else what a reader has found. Null if all is well. Does not block. */
+    @Nullable String first() {
+        Optional<String> cause =
+                Optional.ofNullable(copyCheck.stopCause()).or(() -> firstGap().map(list::describe));
+        if (cause.isPresent()) {
+            return cause.get();
         }
-        found.headMap(offsets.logStart()).clear();
+        found.headMap(list.offsets().logStart()).clear();
         return found.values().stream().findFirst().orElse(null);
     }
 
-    /** Notices that an operator has brought objects back, also if nobody reads them. Blocks. */
+    /** Notices that an operator has brought objects back or moved them away, also if nobody reads them. Blocks. */
     void recheck() throws IOException {
         if (System.nanoTime() - recheckNanos < 0 || first() == null) {
             return;
         }
         try {
-            RemoteLog log = list.load();
+            RemoteLog log = list.load().log();
             for (long offset : List.copyOf(found.keySet())) {
                 if (!isIntact(log.at(offset), offset)) {
                     break;

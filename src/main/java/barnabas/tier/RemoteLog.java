@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
@@ -35,9 +36,15 @@ public record RemoteLog(List<RemoteSegment> segments) {
 
     /** The best way to a position: its last segment, and the offset down to which it has no gap. */
     private record Way(RemoteSegment last, long fromOffset) {
-        /** A later leader has uploaded the same again only if it could not use the earlier object. */
-        static final Comparator<Way> BEST_FIRST = Comparator.comparingLong(Way::fromOffset)
-                .thenComparing(way -> way.last().uploaderEpoch(), Comparator.reverseOrder());
+        /**
+         * A later leader has uploaded the same offsets again only if it could not use the earlier object. After a switch
+         * off or a forced recovery, that object can have other records, so it must not even fill a gap.
+         */
+        static final Comparator<Way> BEST_FIRST = Comparator.<Way>comparingInt(
+                        way -> -way.last().generation())
+                .thenComparingInt(way -> -way.last().recoveries())
+                .thenComparingLong(Way::fromOffset)
+                .thenComparingInt(way -> -way.last().uploaderEpoch());
     }
 
     /** The path that joins a leader's log, and reaches farthest into its committed part. */
@@ -46,19 +53,18 @@ public record RemoteLog(List<RemoteSegment> segments) {
         Position end = epochs.at(log.localStart());
         for (Map.Entry<Position, Way> way : ways.entrySet()) {
             long offset = way.getKey().endOffset();
-            boolean isCommitted =
-                    offset <= log.highWatermark() && epochs.at(offset).equals(way.getKey());
-            if (offset > end.endOffset() && isCommitted && way.getValue().fromOffset() <= log.localStart()) {
+            if (offset > end.endOffset()
+                    && log.hasCommitted(way.getKey(), epochs)
+                    && way.getValue().fromOffset() <= log.localStart()) {
                 end = way.getKey();
             }
         }
         return walkBack(ways, end, log.logStart());
     }
 
-    /** The path to the highest position, for those who have no log to compare it with (rule U28). */
-    static RemoteLog withoutLeader(PartitionListing listing) {
-        NavigableMap<Position, Way> ways = ways(listing.segments(), listing.logStart());
-        return ways.isEmpty() ? new RemoteLog(List.of()) : walkBack(ways, ways.lastKey(), listing.logStart());
+    /** The path to a position, for those who have no log to compare it with (rule U28). */
+    static RemoteLog endingAt(Position end, List<RemoteSegment> listed, long logStart) {
+        return walkBack(ways(listed, logStart), end, logStart);
     }
 
     private static NavigableMap<Position, Way> ways(List<RemoteSegment> listed, long logStart) {
@@ -107,6 +113,19 @@ public record RemoteLog(List<RemoteSegment> segments) {
     RemoteLog from(long logStart) {
         int first = firstEndingAbove(logStart);
         return first == 0 ? this : new RemoteLog(List.copyOf(segments.subList(first, segments.size())));
+    }
+
+    /** With a gap in place of each of these segments. */
+    RemoteLog without(Set<RemoteSegment> leftOut) {
+        return new RemoteLog(
+                segments.stream().filter(each -> !leftOut.contains(each)).toList());
+    }
+
+    /** The segments that share offsets with another one. */
+    List<RemoteSegment> overlapping(RemoteSegment other) {
+        return segments.subList(firstEndingAbove(other.baseOffset()), segments.size()).stream()
+                .takeWhile(other::overlaps)
+                .toList();
     }
 
     /** The segment that contains an offset; null in a gap. */

@@ -6,21 +6,32 @@ import barnabas.model.BrokerId;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
  * The remote side of a partition, for one leadership. Nothing fences it when that ends: it uploads only committed
- * batches, under names of its own, and deletes only below a log start that a majority has recorded.
+ * batches, under names of its own, and deletes only what no later leader relies on (rules U16, U34).
  *
  * <p>No method blocks. The replica's actor asks for one piece of upkeep at a time.
  */
 public final class RemotePartition {
+    /** In place of the offset of the next upload: the leader has to compare further segments with its log. */
+    public static final long UNKNOWN = -1;
+
+    /** In place of the offset of the next upload: the store has a segment that contradicts the log (rule U32). */
+    public static final long NO_UPLOAD = Long.MAX_VALUE;
+
     private final TieredStorage shared;
+    private final PartitionId id;
     private final LeaderEpochs epochs;
     private final RemoteList list;
+    private final Generations generations;
+    private final CopyCheck copyCheck;
     private final RemoteUpkeep upkeep;
     private final RemoteReads reads;
     private final KnownDamage damage;
@@ -28,11 +39,14 @@ public final class RemotePartition {
 
     RemotePartition(TieredStorage shared, PartitionId id, LeaderEpochs epochs, LogOffsets offsets, Runnable wake) {
         this.shared = shared;
+        this.id = id;
         this.epochs = epochs;
         RemoteReader reader = new RemoteReader(shared.storeOf(id.topic()), shared.keys(), id);
         this.list = new RemoteList(reader, epochs, offsets);
-        this.upkeep = new RemoteUpkeep(shared, reader, list, epochs);
-        this.damage = new KnownDamage(reader, list);
+        this.generations = new Generations(reader, list, epochs, shared::hasGenerations);
+        this.copyCheck = new CopyCheck(shared, reader, list, epochs, generations, wake);
+        this.upkeep = new RemoteUpkeep(shared, reader, list, copyCheck, epochs);
+        this.damage = new KnownDamage(reader, list, copyCheck);
         this.reads = new RemoteReads(shared, reader, list, damage, wake);
     }
 
@@ -47,6 +61,14 @@ public final class RemotePartition {
     /** The epoch of the batch at an offset that is not below the local start. */
     public int epochOf(long offset) {
         return epochs.at(offset + 1).epoch();
+    }
+
+    /** The segments up to the remote end. It is known when the leader has compared them with its log. */
+    public RemoteLog uploaded() throws NotLoadedException {
+        if (!copyCheck.hasFinished()) {
+            throw new NotLoadedException();
+        }
+        return reads.log();
     }
 
     /** The leader's log has moved. */
@@ -64,22 +86,29 @@ public final class RemotePartition {
         return new RemoteStatus(
                 offsets.logStart(),
                 offsets.localStart(),
-                listed == null ? null : (Long) end,
+                copyCheck.hasFinished() ? (Long) end : null,
                 remote.sizeBytes(),
                 waiting.size(),
                 waiting.stream().mapToLong(ClosedSegment::sizeBytes).sum(),
-                damage.first());
+                damage.first(),
+                copyCheck.stopCause() != null,
+                damage.isCollision());
     }
 
     /** Lists the store if that is due, for a partition that uploads nothing. Completes as {@link #upload} does. */
-    public CompletionStage<Long> list() {
+    public CompletionStage<Long> list(LogView log) {
         return run(() -> {
             damage.recheck();
-            return list.current().nextUpload(list.offsets().localStart());
+            return copyCheck.run(log) == CopyCheck.Result.UNFINISHED
+                    ? UNKNOWN
+                    : list.current().log().nextUpload(list.offsets().localStart());
         });
     }
 
-    /** Uploads the next segment if one is due. Completes with the offset at which the next upload begins. */
+    /**
+     * Uploads the next segment if one is due. Completes with the offset at which the next upload begins, with {@link
+     * #UNKNOWN}, or with {@link #NO_UPLOAD}.
+     */
     public CompletionStage<Long> upload(LogView log, long lastStableOffset) {
         return run(() -> {
             long next = upkeep.upload(log, lastStableOffset);
@@ -89,13 +118,31 @@ public final class RemotePartition {
     }
 
     /** Completes with the offset below which the brokers may delete their segments, {@code due} at most (rule U8). */
-    public CompletionStage<Long> confirmBelow(long due, Set<BrokerId> replicas) {
-        return run(() -> upkeep.confirmBelow(due, replicas));
+    public CompletionStage<Long> confirmBelow(LogView log, long due, Set<BrokerId> replicas) {
+        return run(() -> upkeep.confirmBelow(log, due, replicas));
     }
 
     /** Deletes the objects below a log start that a majority has recorded (rule U16). Completes with that offset. */
     public CompletionStage<Long> deleteBelow(long recordedLogStart) {
         return run(() -> upkeep.deleteBelow(recordedLogStart));
+    }
+
+    /**
+     * Begins a new generation if the store has copies of local records, and if the controller confirms that tiering is
+     * switched off (rule U34). Completes with that generation, or with none.
+     */
+    public CompletionStage<OptionalInt> beginGeneration() {
+        return run(generations::hasCopies)
+                .thenCompose(hasCopies ->
+                        hasCopies ? shared.confirmSwitchedOff(id.topicId()) : CompletableFuture.completedStage(false))
+                .thenCompose(isDue -> isDue
+                        ? run(() -> OptionalInt.of(generations.beginNext()))
+                        : CompletableFuture.completedStage(OptionalInt.empty()));
+    }
+
+    /** The leader must have had its lease AFTER this generation began, and no records that are only in the store. */
+    public CompletionStage<Integer> deleteCopiesBefore(int generation) {
+        return run(() -> generations.deleteCopiesBefore(generation));
     }
 
     private <T> CompletionStage<T> run(Callable<T> work) {

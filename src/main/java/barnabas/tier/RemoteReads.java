@@ -128,7 +128,7 @@ public final class RemoteReads {
             RemoteLog.Gap gap = log.gaps(
                             offset, Math.max(offset + 1, list.offsets().localStart()))
                     .get(0);
-            throw reported(new RemoteDamageException(reader.describe(gap)), offset);
+            throw reported(new RemoteDamageException(list.describe(gap)), offset);
         }
         return segment;
     }

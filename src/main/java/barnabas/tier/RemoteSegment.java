@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param newestMs the newest timestamp of its records; -1 if they have none
  * @param batchBytes the size of the batches. The footer follows them
  * @param uploaderEpoch makes the names of two leaders differ
+ * @param generation makes the names before and after a switch off differ (rule U34)
  * @param objectBytes the size with the footer
  */
 public record RemoteSegment(
@@ -22,10 +23,11 @@ public record RemoteSegment(
         long newestMs,
         int batchBytes,
         int uploaderEpoch,
+        int generation,
         long objectBytes,
         long storedMs) {
     private static final Pattern NAME =
-            Pattern.compile("(\\d{20})_(\\d{20})_(-?\\d+)_(-?\\d+)_(-?\\d+)_(\\d+)_(\\d+)\\.segment");
+            Pattern.compile("(\\d{20})_(\\d{20})_(-?\\d+)_(-?\\d+)_(-?\\d+)_(\\d+)_(\\d+)(?:_(\\d+))?\\.segment");
 
     /** Null if the object is no segment. */
     static @Nullable RemoteSegment of(ObjectStore.Listed object) {
@@ -41,6 +43,7 @@ public record RemoteSegment(
                     Long.parseLong(parts.group(5)),
                     Integer.parseInt(parts.group(6)),
                     Integer.parseInt(parts.group(7)),
+                    parts.group(8) == null ? 0 : Integer.parseInt(parts.group(8)),
                     object.sizeBytes(),
                     object.storedMs());
             boolean isPossible =
@@ -59,17 +62,27 @@ public record RemoteSegment(
         return end.endOffset();
     }
 
+    boolean overlaps(RemoteSegment other) {
+        return baseOffset() < other.endOffset() && other.baseOffset() < endOffset();
+    }
+
+    /** The forced recoveries before its upload. */
+    int recoveries() {
+        return Position.recoveriesBefore(uploaderEpoch);
+    }
+
     /** The names of a partition's segments are in the order of their base offsets. */
     public String name() {
         return String.format(
                 Locale.ROOT,
-                "%020d_%020d_%d_%d_%d_%d_%d.segment",
+                "%020d_%020d_%d_%d_%d_%d_%d%s.segment",
                 baseOffset(),
                 endOffset(),
                 base.epoch(),
                 end.epoch(),
                 newestMs,
                 batchBytes,
-                uploaderEpoch);
+                uploaderEpoch,
+                generation == 0 ? "" : "_" + generation);
     }
 }

@@ -22,30 +22,41 @@ final class RemoteUpkeep {
     private final PartitionId partition;
     private final RemoteReader reader;
     private final RemoteList list;
+    private final CopyCheck copies;
     private final LeaderEpochs epochs;
     private long deletedBelow;
     private long deletedNanos;
 
-    RemoteUpkeep(TieredStorage shared, RemoteReader reader, RemoteList list, LeaderEpochs epochs) {
+    RemoteUpkeep(TieredStorage shared, RemoteReader reader, RemoteList list, CopyCheck copies, LeaderEpochs epochs) {
         this.shared = shared;
         this.store = reader.store();
         this.keys = reader.keys();
         this.partition = reader.partition();
         this.reader = reader;
         this.list = list;
+        this.copies = copies;
         this.epochs = epochs;
     }
 
-    /** Rule U7. Returns the offset at which the next upload begins. */
+    /** Completes as {@link RemotePartition#upload} does. */
     long upload(LogView log, long lastStableOffset) throws IOException {
-        RemoteLog remote = list.current();
+        return switch (copies.run(log)) {
+            case PASSED -> uploadNext(log, lastStableOffset);
+            case UNFINISHED -> RemotePartition.UNKNOWN;
+            case STOPPED -> RemotePartition.NO_UPLOAD;
+        };
+    }
+
+    /** Rule U7. */
+    private long uploadNext(LogView log, long lastStableOffset) throws IOException {
+        RemoteList.Known listed = list.current();
         LogOffsets offsets = list.offsets();
-        if (!list.hasStart()) {
+        if (!listed.hasStart()) {
             // Also without a segment, because a restore learns the number of partitions from their folders.
             store.put(keys.start(partition, new Position(epochs.own(), offsets.logStart())), ObjectStore.Content.EMPTY);
-            list.changed(remote);
+            list.startWritten();
         }
-        long from = remote.nextUpload(Math.max(offsets.localStart(), log.startOffset()));
+        long from = listed.log().nextUpload(Math.max(offsets.localStart(), log.startOffset()));
         ClosedSegment source = ClosedSegment.at(log, from);
         if (source == null || source.endOffset() > lastStableOffset) {
             return from;
@@ -55,48 +66,33 @@ final class RemoteUpkeep {
                 log,
                 from,
                 epochs,
+                listed.generation(),
                 shared.sizes(),
                 shared.broker().clock().millis());
         store.put(keys.folder(partition) + upload.segment().name(), upload);
-        list.accept(upload.segment());
-        list.changed(remote.from(offsets.logStart()).with(upload.segment()));
+        copies.uploaded(upload.segment());
+        list.uploaded(listed, upload.segment());
         return upload.segment().endOffset();
     }
 
     /**
-     * Rule U8: the last local copy goes only if the store has returned the object's footer just before. Returns the
+     * Rule U8: the last local copy goes only if the store has just shown an object with the same bytes. Returns the
      * highest end of a remote segment up to which that holds, {@code due} at most.
      *
      * @param replicas the brokers with a replica
      */
-    long confirmBelow(long due, Set<BrokerId> replicas) throws IOException {
+    long confirmBelow(LogView log, long due, Set<BrokerId> replicas) throws IOException {
         long confirmed = list.offsets().localStart();
-        if (!shared.presence().isSharedBy(replicas)) {
+        if (!shared.presence().isSharedBy(replicas) || copies.run(log) != CopyCheck.Result.PASSED) {
             return confirmed;
         }
-        for (RemoteSegment segment : list.current().from(confirmed).segments()) {
-            if (segment.baseOffset() > confirmed || segment.endOffset() > due) {
-                break;
-            }
-            try {
-                reader.footer(segment);
-            } catch (RemoteDamageException damage) {
-                prepareRepeatedUpload(segment, damage);
+        for (RemoteSegment segment : list.current().log().from(confirmed).segments()) {
+            if (segment.baseOffset() > confirmed || segment.endOffset() > due || !copies.confirm(segment, log)) {
                 break;
             }
             confirmed = segment.endOffset();
         }
         return confirmed;
-    }
-
-    /** An object that the store no longer lists is not reported, because a later leader may have deleted it. */
-    private void prepareRepeatedUpload(RemoteSegment unreadable, RemoteDamageException damage) throws IOException {
-        if (list.load().segments().stream().anyMatch(each -> each.name().equals(unreadable.name()))) {
-            shared.reportDamage(partition, damage);
-            list.reject(unreadable);
-            // Only a new listing leaves the rejected object out.
-            list.load();
-        }
     }
 
     /** Rule U16: the start is written BEFORE objects are deleted, so that a restore does not take them for lost. */

@@ -2,7 +2,7 @@ package barnabas.tier;
 
 import barnabas.model.PartitionId;
 import barnabas.store.ObjectStore;
-import barnabas.store.StoreException;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +31,12 @@ public record StoreCatalog(List<Topic> topics, List<ObjectStore.Listed> unknown)
             String clusterId, String name, Uuid id, List<StoredPartition> partitions, @Nullable Instant deleted) {}
 
     /** Lists the whole store. Blocks. */
-    public static StoreCatalog read(ObjectStore store) throws StoreException {
+    public static StoreCatalog read(ObjectStore store) throws IOException {
         return of(store, store.list(""));
     }
 
     /** Lists only the topics of this name, in all clusters. Blocks. */
-    public static StoreCatalog read(ObjectStore store, String topic) throws StoreException {
+    public static StoreCatalog read(ObjectStore store, String topic) throws IOException {
         List<ObjectStore.Listed> objects = new ArrayList<>();
         for (String cluster : store.children("").folders()) {
             objects.addAll(store.list(new StoreKeys(cluster.replace("/", "")).topics() + topic + "/"));
@@ -45,7 +44,12 @@ public record StoreCatalog(List<Topic> topics, List<ObjectStore.Listed> unknown)
         return of(store, objects);
     }
 
-    private static StoreCatalog of(ObjectStore store, List<ObjectStore.Listed> objects) {
+    /** Lists only the topics of one cluster. Blocks. */
+    public static StoreCatalog readCluster(ObjectStore store, String clusterId) throws IOException {
+        return of(store, store.list(new StoreKeys(clusterId).topics()));
+    }
+
+    private static StoreCatalog of(ObjectStore store, List<ObjectStore.Listed> objects) throws IOException {
         Map<StoreKeys.TopicFolder, NavigableMap<Integer, List<ObjectStore.Listed>>> byTopic = new LinkedHashMap<>();
         Map<StoreKeys.TopicFolder, Instant> deleted = new HashMap<>();
         List<ObjectStore.Listed> unknown = new ArrayList<>();
@@ -63,17 +67,17 @@ public record StoreCatalog(List<Topic> topics, List<ObjectStore.Listed> unknown)
             }
         }
         List<Topic> topics = new ArrayList<>();
-        byTopic.forEach((topic, folders) -> topics.add(new Topic(
-                topic.cluster().clusterId(),
-                topic.name(),
-                topic.id(),
-                IntStream.rangeClosed(0, folders.lastKey())
-                        .mapToObj(number -> new StoredPartition(
-                                new RemoteReader(
-                                        store, topic.cluster(), new PartitionId(topic.name(), number, topic.id())),
-                                PartitionListing.of(folders.getOrDefault(number, List.of()))))
-                        .toList(),
-                deleted.get(topic))));
+        for (var folders : byTopic.entrySet()) {
+            StoreKeys.TopicFolder topic = folders.getKey();
+            List<StoredPartition> partitions = new ArrayList<>();
+            for (int number = 0; number <= folders.getValue().lastKey(); number++) {
+                partitions.add(StoredPartition.of(
+                        new RemoteReader(store, topic.cluster(), new PartitionId(topic.name(), number, topic.id())),
+                        PartitionListing.of(folders.getValue().getOrDefault(number, List.of()))));
+            }
+            topics.add(
+                    new Topic(topic.cluster().clusterId(), topic.name(), topic.id(), partitions, deleted.get(topic)));
+        }
         return new StoreCatalog(topics, unknown);
     }
 }

@@ -19,11 +19,14 @@ import org.jspecify.annotations.Nullable;
  * CLUSTER-ID/topics/NAME/TOPIC-ID/deleted                        empty; the topic was deleted
  * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/....segment          see {@link RemoteSegment}
  * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/start-OFFSET-EPOCH   empty; the log start, for a restore
+ * CLUSTER-ID/topics/NAME/TOPIC-ID/PARTITION/generation-N         empty; no leader adopts an older segment
  * </pre>
  */
 public record StoreKeys(String clusterId) {
     private static final String START = "start-";
     private static final Pattern START_NAME = Pattern.compile(START + "(\\d{1,18})-(\\d{1,9})");
+    private static final String GENERATION = "generation-";
+    private static final Pattern GENERATION_NAME = Pattern.compile(GENERATION + "([1-9]\\d{0,8})");
     private static final Pattern OF_TOPIC = Pattern.compile("([^/]+)/topics/([^/]+)/([\\w-]{22})/.*");
     private static final Pattern OF_PARTITION = Pattern.compile("(0|[1-9]\\d{0,5})/[^/]+");
     private static final Pattern OF_BROKER = Pattern.compile("[^/]+/brokers/\\d+");
@@ -55,7 +58,8 @@ public record StoreKeys(String clusterId) {
             Matcher parts = OF_PARTITION.matcher(object.key().substring(key().length()));
             return parts.matches()
                             && (RemoteSegment.of(object) != null
-                                    || startOf(object.key()).isPresent())
+                                    || startOf(object.key()).isPresent()
+                                    || generationOf(object.key()).isPresent())
                     ? OptionalInt.of(Integer.parseInt(parts.group(1)))
                     : OptionalInt.empty();
         }
@@ -92,6 +96,16 @@ public record StoreKeys(String clusterId) {
         return name.matches()
                 ? Optional.of(new Position(Integer.parseInt(name.group(2)), Long.parseLong(name.group(1))))
                 : Optional.empty();
+    }
+
+    String generation(PartitionId partition, int generation) {
+        return folder(partition) + GENERATION + generation;
+    }
+
+    /** The number in the key of a {@link #generation}. Empty for other keys. */
+    static OptionalInt generationOf(String key) {
+        Matcher name = GENERATION_NAME.matcher(name(key));
+        return name.matches() ? OptionalInt.of(Integer.parseInt(name.group(1))) : OptionalInt.empty();
     }
 
     static String name(String key) {

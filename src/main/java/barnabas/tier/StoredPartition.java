@@ -1,97 +1,38 @@
 package barnabas.tier;
 
-import barnabas.log.AbortedBatches;
-import barnabas.records.CorruptBatchException;
-import barnabas.records.LogRecord;
-import barnabas.records.RecordBatches;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
 
-/** A partition as the store alone shows it (rule U28). */
-public final class StoredPartition {
-    /** Offsets that cannot be read. {@code cause} is a sentence without its full stop, and names the object. */
-    public record Loss(long from, long to, String cause) {}
+/**
+ * A partition as the store alone shows it (rule U28).
+ *
+ * @param histories at least one, the oldest first. There are more after records were lost that had been uploaded
+ * @param hasCollision whether two histories have other records in the same epoch, and no recovery has chosen one
+ * @param highestEpoch the epoch of the latest leader that has written to the store
+ */
+public record StoredPartition(int number, List<StoredHistory> histories, boolean hasCollision, int highestEpoch) {
 
-    private final RemoteReader reader;
-    private final long logStart;
-    private final RemoteLog log;
-
-    StoredPartition(RemoteReader reader, PartitionListing listing) {
-        this.reader = reader;
-        this.logStart = listing.logStart();
-        this.log = RemoteLog.withoutLeader(listing);
-    }
-
-    public int number() {
-        return reader.partition().partition();
-    }
-
-    public long logStart() {
-        return logStart;
-    }
-
-    /** What the partition had from this offset on was not uploaded. */
-    public long endOffset() {
-        return Math.max(logStart, log.endOffset());
-    }
-
-    public RemoteLog log() {
-        return log;
-    }
-
-    /**
-     * Passes on the committed records in order, and continues behind whatever is lost. Blocks.
-     *
-     * @return the gaps and the damaged parts, in the order of their offsets (rule U30)
-     * @throws IOException if the store fails
-     */
-    public List<Loss> forEachCommitted(Consumer<LogRecord> visitor) throws IOException {
-        List<Loss> losses = new ArrayList<>();
-        for (RemoteLog.Gap gap : log.gaps(logStart, endOffset())) {
-            losses.add(new Loss(gap.from(), gap.to(), reader.describe(gap)));
+    /** Reads blocks where segments overlap. Blocks. */
+    static StoredPartition of(RemoteReader reader, PartitionListing listing) throws IOException {
+        long logStart = listing.logStart();
+        Histories found = new Histories(listing.segments(), logStart, new SegmentComparison(reader)::between);
+        List<RemoteLog> paths = found.paths();
+        List<StoredHistory> histories = new ArrayList<>();
+        for (RemoteLog path : paths) {
+            histories.add(
+                    new StoredHistory(reader, logStart, histories.size() + 1, path, found.exclusiveTo(path, paths)));
         }
-        for (RemoteSegment segment : log.segments()) {
-            try {
-                read(segment, visitor, losses);
-            } catch (RemoteDamageException damage) {
-                losses.add(new Loss(segment.baseOffset(), segment.endOffset(), String.valueOf(damage.getMessage())));
-            }
-        }
-        losses.sort(Comparator.comparingLong(Loss::from));
-        return losses;
+        return new StoredPartition(
+                reader.partition().partition(), histories, found.hasCollision(paths), listing.highestEpoch());
     }
 
-    /** Reads everything, and returns what is lost. What retention deletes meanwhile is no loss. Blocks. */
-    public List<Loss> verify() throws IOException {
-        List<Loss> losses = forEachCommitted(record -> {});
-        long startNow = reader.listFolder().logStart();
-        return losses.stream().filter(loss -> loss.to() > startNow).toList();
+    public StoredHistory newest() {
+        return histories.get(histories.size() - 1);
     }
 
-    private void read(RemoteSegment segment, Consumer<LogRecord> visitor, List<Loss> losses) throws IOException {
-        Footer footer = reader.footer(segment);
-        AbortedBatches aborted = new AbortedBatches(footer.aborted());
-        for (Footer.Block block : footer.blocks()) {
-            try {
-                if (block.endOffset() > logStart) {
-                    RecordBatches.visit(
-                            reader.block(segment, block), Math.max(logStart, block.firstOffset()), (batch, record) -> {
-                                if (!aborted.contains(batch)) {
-                                    visitor.accept(record);
-                                }
-                            });
-                }
-            } catch (RemoteDamageException damage) {
-                losses.add(new Loss(block.firstOffset(), block.endOffset(), String.valueOf(damage.getMessage())));
-            } catch (CorruptBatchException unreadable) {
-                losses.add(new Loss(
-                        block.firstOffset(),
-                        block.endOffset(),
-                        "the records of " + segment.name() + " cannot be read: " + unreadable.getMessage()));
-            }
-        }
+    /** The history with this number, or the newest one if the partition has fewer. */
+    public StoredHistory history(int wanted) {
+        return histories.get(Math.min(wanted, histories.size()) - 1);
     }
 }

@@ -5,6 +5,7 @@ import barnabas.events.EventKind;
 import barnabas.events.Events;
 import barnabas.log.WallClock;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
 import barnabas.store.NoStore;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 
@@ -38,12 +40,14 @@ public final class TieredStorage {
      * @param clusterId is asked only when the cluster exists
      * @param online the brokers that are alive
      * @param confirmSwitchedOff asks the controller whether a topic is to lose its remote records (rule U20)
+     * @param featureLevel the level that the cluster uses
      */
     public record Broker(
             BrokerId id,
             Supplier<String> clusterId,
             Supplier<List<BrokerId>> online,
             Function<Uuid, CompletionStage<Boolean>> confirmSwitchedOff,
+            IntSupplier featureLevel,
             Events events,
             WallClock clock) {}
 
@@ -113,6 +117,10 @@ public final class TieredStorage {
         broker.events()
                 .emit(Event.of(EventKind.REMOTE_DAMAGED, broker.clock().millis(), String.valueOf(damage.getMessage()))
                         .at(partition.topic(), partition.partition()));
+    }
+
+    boolean hasGenerations() {
+        return broker.featureLevel().getAsInt() >= FeatureLevel.STORE_GENERATIONS;
     }
 
     Broker broker() {

@@ -56,7 +56,13 @@ final class Upload implements ObjectStore.Content {
      * @throws barnabas.log.DamagedLogException if the local segment is damaged
      */
     static Upload prepare(
-            PartitionId partition, LogView log, long fromOffset, LeaderEpochs epochs, Sizes sizes, long nowMs)
+            PartitionId partition,
+            LogView log,
+            long fromOffset,
+            LeaderEpochs epochs,
+            int generation,
+            Sizes sizes,
+            long nowMs)
             throws IOException {
         ClosedSegment source = Objects.requireNonNull(ClosedSegment.at(log, fromOffset));
         Blocks cut = new Blocks(fromOffset, sizes);
@@ -76,7 +82,14 @@ final class Upload implements ObjectStore.Content {
                 blocks,
                 footer,
                 new RemoteSegment(
-                        base, end, newestMs, cut.bytes, epochs.own(), (long) cut.bytes + footer.limit(), nowMs));
+                        base,
+                        end,
+                        newestMs,
+                        cut.bytes,
+                        epochs.own(),
+                        generation,
+                        (long) cut.bytes + footer.limit(),
+                        nowMs));
     }
 
     /** Cuts batches into blocks. */
@@ -85,6 +98,7 @@ final class Upload implements ObjectStore.Content {
         private final List<Footer.Block> finished = new ArrayList<>();
         private final CRC32C crc = new CRC32C();
         private int firstPosition;
+        private int recoveries;
         private int bytes;
         private long blockOffset;
         private int blockPosition;
@@ -100,8 +114,11 @@ final class Upload implements ObjectStore.Content {
             long withBatch = (long) bytes + header.sizeInBytes();
             if (bytes == 0) {
                 firstPosition = position;
+                recoveries = Position.recoveriesBefore(header.leaderEpoch());
             } else if (withBatch > sizes.segmentBytes()) {
                 return false;
+            } else if (Position.recoveriesBefore(header.leaderEpoch()) != recoveries) {
+                return false; // so that the names of the objects show each recovery of this log (rule U33)
             } else if (withBatch - blockPosition > sizes.blockBytes()) {
                 finishBlock();
             }

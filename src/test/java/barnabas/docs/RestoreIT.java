@@ -112,7 +112,7 @@ class RestoreIT {
                         .partitions())
                 .hasSize(PARTITIONS)
                 .allMatch(stored -> written.get(stored.number()).stream()
-                        .allMatch(record -> record.offset() < stored.endOffset())));
+                        .allMatch(record -> record.offset() < stored.newest().endOffset())));
     }
 
     private static List<String> read(Clients clients, String topic) {

@@ -135,6 +135,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                                 () -> "cluster",
                                 List::of,
                                 topic -> askWhetherSwitchedOff(),
+                                () -> directory.meta().formatVersion(),
                                 happened::add,
                                 clock())));
         storage = new ReplicaStorage(shared, ORDERS);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class FooterTest {
     private static final PartitionId ORDERS = new PartitionId("orders", 3, new Uuid(1, 2));
     private static final RemoteSegment SEGMENT =
-            new RemoteSegment(new Position(4, 10), new Position(5, 30), 99, 700, 5, 0, 0);
+            new RemoteSegment(new Position(4, 10), new Position(5, 30), 99, 700, 5, 0, 0, 0);
     private static final Footer FOOTER = new Footer(
             List.of(new Footer.Block(10, 18, 0, 300, 98, 1), new Footer.Block(18, 30, 300, 400, 99, -2)),
             List.of(new AbortedTransaction(7, 8, 33, -1)));
@@ -58,7 +58,7 @@ class FooterTest {
 
     @Test
     void theFooterOfAnotherTopicPartitionOrHistoryIsForeign() {
-        RemoteSegment ofAnotherHistory = new RemoteSegment(SEGMENT.base(), new Position(6, 30), 99, 700, 6, 0, 0);
+        RemoteSegment ofAnotherHistory = new RemoteSegment(SEGMENT.base(), new Position(6, 30), 99, 700, 6, 0, 0, 0);
 
         assertThat(Footer.fault(bytes, new PartitionId("orders", 3, new Uuid(1, 3)), SEGMENT))
                 .contains("another");

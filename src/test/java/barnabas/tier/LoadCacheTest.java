@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class LoadCacheTest implements LoadCache.Loads {
     private static final int PART_BYTES = 100_000;
     private static final PartitionId ORDERS = new PartitionId("orders", 0, new Uuid(1, 2));
-    private static final RemoteSegment SEGMENT = new RemoteSegment(Position.START, new Position(1, 9), 0, 1, 1, 1, 0);
+    private static final RemoteSegment SEGMENT =
+            new RemoteSegment(Position.START, new Position(1, 9), 0, 1, 1, 0, 1, 0);
 
     private final Queue<Runnable> loads = new ArrayDeque<>();
     private final Queue<Runnable> pauses = new ArrayDeque<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.model.LeaderEpochs;
 import barnabas.model.Position;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The path through a listing (rules U3, U4). */
@@ -65,7 +65,7 @@ class RemoteLogTest {
     }
 
     /** A store after a forced recovery, with the objects of the lost history, and late uploads of both. */
-    private record Story(History surviving, List<RemoteSegment> path, List<RemoteSegment> listed) {
+    private record Story(History lost, History surviving, List<RemoteSegment> path, List<RemoteSegment> listed) {
         static Story draw(Random random) {
             History lost = new History(List.of()).continued(0, 1, random);
             int kept = random.nextInt(lost.end());
@@ -78,7 +78,16 @@ class RemoteLogTest {
                 listed.add(surviving.upload(from, surviving.end(), random).get(0));
             }
             Collections.shuffle(listed, random);
-            return new Story(surviving, path, listed);
+            return new Story(lost, surviving, path, listed);
+        }
+
+        Difference compare(RemoteSegment one, RemoteSegment other) {
+            long end = Math.min(one.endOffset(), other.endOffset());
+            return historyOf(one).at(end).equals(historyOf(other).at(end)) ? Difference.NONE : Difference.EPOCH;
+        }
+
+        private History historyOf(RemoteSegment segment) {
+            return surviving.has(segment) ? surviving : lost;
         }
 
         long uploadedEnd() {
@@ -87,7 +96,7 @@ class RemoteLogTest {
     }
 
     private static RemoteSegment segment(Position base, Position end, int uploader) {
-        return new RemoteSegment(base, end, 0, 1, uploader, 1, 0);
+        return new RemoteSegment(base, end, 0, 1, uploader, 0, 1, 0);
     }
 
     private static RemoteSegment segment(long base, long end) {
@@ -139,15 +148,25 @@ class RemoteLogTest {
         }
     }
 
+    /** Rule U29. */
     @Test
-    void aRestoreTakesTheSurvivingHistoryWithoutAGap() {
+    void aRestoreFindsBothHistoriesWithoutAGapAndTheSurvivingOneIsTheNewest() throws IOException {
         for (int seed = 0; seed < HISTORIES; seed++) {
             Story story = Story.draw(new Random(seed));
+            List<RemoteSegment> lost = story.listed().stream()
+                    .filter(each -> !story.surviving().has(each))
+                    .toList();
 
-            RemoteLog log = RemoteLog.withoutLeader(new PartitionListing(story.listed(), new TreeSet<>()));
+            List<RemoteLog> paths = new Histories(story.listed(), 0, story::compare).paths();
 
-            assertThat(log.segments()).as("seed %d", seed).allMatch(story.surviving()::has);
-            assertThat(log.gaps(0, Math.max(log.endOffset(), story.uploadedEnd())))
+            assertThat(paths).as("seed %d", seed).hasSize(lost.isEmpty() ? 1 : 2);
+            RemoteLog newest = paths.get(paths.size() - 1);
+            assertThat(newest.segments()).as("seed %d", seed).allMatch(story.surviving()::has);
+            assertThat(newest.gaps(0, Math.max(newest.endOffset(), story.uploadedEnd())))
+                    .as("seed %d", seed)
+                    .isEmpty();
+            assertThat(paths.get(0).segments()).as("seed %d", seed).containsAll(lost);
+            assertThat(paths.get(0).gaps(0, paths.get(0).endOffset()))
                     .as("seed %d", seed)
                     .isEmpty();
         }
@@ -178,8 +197,8 @@ class RemoteLogTest {
     /** Segments of ten offsets and 100 bytes, whose newest timestamps are their end offsets. 30 is the local start. */
     private static long startDue(long bytes, long oldestMs, long localDue, long... bases) {
         RemoteLog log = new RemoteLog(Arrays.stream(bases)
-                .mapToObj(base ->
-                        new RemoteSegment(new Position(1, base), new Position(1, base + 10), base + 10, 100, 1, 200, 0))
+                .mapToObj(base -> new RemoteSegment(
+                        new Position(1, base), new Position(1, base + 10), base + 10, 100, 1, 0, 200, 0))
                 .toList());
         return log.startDue(new RemoteLog.Retention(bytes, oldestMs), new LogOffsets(0, 30, 50), 200, localDue);
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.log.WallClock;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.store.DirectoryStore;
 import barnabas.store.ObjectStore;
 import java.io.IOException;
@@ -99,6 +100,7 @@ class StoreUpkeepTest implements WallClock {
                 KEYS::clusterId,
                 () -> List.of(new BrokerId(1), new BrokerId(2)),
                 topic -> new CompletableFuture<>(),
+                () -> FeatureLevel.NEWEST,
                 event -> {},
                 this);
         return new StoreUpkeep(

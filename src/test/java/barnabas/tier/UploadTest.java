@@ -12,14 +12,13 @@ import barnabas.log.LogOptions;
 import barnabas.log.Logs;
 import barnabas.log.PartitionLog;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import barnabas.store.DirectoryStore;
 import barnabas.store.ObjectStore;
-import barnabas.store.StoreException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -54,14 +53,15 @@ class UploadTest {
     Path root;
 
     private final List<Event> events = new CopyOnWriteArrayList<>();
-    private final List<String> listedFolders = new CopyOnWriteArrayList<>();
 
     private PartitionLog log;
     private ObjectStore store;
+    private ObservedStore observed;
 
     @BeforeEach
     void fill() throws IOException {
         store = new DirectoryStore(root);
+        observed = new ObservedStore(store);
         log = Logs.open(folder, LogOptions.DEFAULT.withSegmentBytes(10 * BATCH_BYTES), 0);
         for (long offset = 0; offset < END; offset += 2) {
             log.append(Batches.one(offset, EPOCH, 2, 100), offset);
@@ -76,12 +76,13 @@ class UploadTest {
     /** Blocks have three batches. */
     private RemotePartition lead(int epoch, int batchesPerSegment) {
         TieredStorage storage = new TieredStorage(
-                new ObservedStore(store, listedFolders),
+                observed,
                 new TieredStorage.Broker(
                         new BrokerId(1),
                         () -> "cluster",
                         List::of,
                         topic -> new CompletableFuture<>(),
+                        () -> FeatureLevel.NEWEST,
                         events::add,
                         Instant::now),
                 0,
@@ -94,12 +95,14 @@ class UploadTest {
         return leader.upload(log.view(), lastStableOffset).toCompletableFuture().join();
     }
 
-    private static long confirmAll(RemotePartition leader) {
-        return leader.confirmBelow(END, Set.of()).toCompletableFuture().join();
+    private long confirmAll(RemotePartition leader) {
+        return leader.confirmBelow(log.view(), END, Set.of())
+                .toCompletableFuture()
+                .join();
     }
 
-    private StoredPartition stored() throws IOException {
-        return StoreCatalog.read(store).topics().get(0).partitions().get(0);
+    private StoredHistory stored() throws IOException {
+        return StoreCatalog.read(store).topics().get(0).partitions().get(0).newest();
     }
 
     private Path object(RemoteSegment segment) {
@@ -153,7 +156,7 @@ class UploadTest {
     @Test
     void aSegmentThatChangesBetweenThePassesIsNotUploaded() throws IOException {
         LeaderEpochs epochs = new LeaderEpochs(Position.START, new TreeMap<>(Map.of(0L, EPOCH)), EPOCH);
-        Upload upload = Upload.prepare(ORDERS, log.view(), 0, epochs, Upload.Sizes.DEFAULT, 0);
+        Upload upload = Upload.prepare(ORDERS, log.view(), 0, epochs, 0, Upload.Sizes.DEFAULT, 0);
         damage(ClosedSegment.at(log.view(), 0).file(), 7);
 
         assertThatThrownBy(() -> store.put("segment", upload)).hasMessageContaining("has changed during its upload");
@@ -168,7 +171,7 @@ class UploadTest {
         upload(leader, END);
 
         assertThat(confirmAll(leader)).isEqualTo(40);
-        assertThat(listedFolders).containsOnlyOnce(new StoreKeys("cluster").folder(ORDERS));
+        assertThat(observed.listedFolders).containsOnlyOnce(new StoreKeys("cluster").folder(ORDERS));
     }
 
     /** Rule U8. */
@@ -251,34 +254,5 @@ class UploadTest {
         byte[] bytes = Files.readAllBytes(file);
         bytes[position] ^= 1;
         Files.write(file, bytes);
-    }
-
-    private record ObservedStore(ObjectStore store, List<String> listedFolders) implements ObjectStore {
-        @Override
-        public void put(String key, Content content) throws IOException {
-            store.put(key, content);
-        }
-
-        @Override
-        public ByteBuffer get(String key, long position, int length) throws IOException {
-            return store.get(key, position, length);
-        }
-
-        @Override
-        public List<Listed> list(String folder) throws StoreException {
-            listedFolders.add(folder);
-            return store.list(folder);
-        }
-
-        @Override
-        public Children children(String folder) throws StoreException {
-            listedFolders.add(folder);
-            return store.children(folder);
-        }
-
-        @Override
-        public void delete(String key) throws StoreException {
-            store.delete(key);
-        }
     }
 }

@@ -2,20 +2,27 @@ package barnabas.cli.cluster;
 
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.FormatOption;
+import barnabas.cli.common.Sizes;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.config.ConfigException;
+import barnabas.events.Printable;
 import barnabas.model.BrokerId;
+import barnabas.model.PartitionId;
 import barnabas.server.Recovery;
 import barnabas.server.Recovery.PartitionPlan;
 import barnabas.server.Recovery.Verdict;
+import barnabas.server.RecoveryStore;
 import barnabas.server.config.NodeConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -34,8 +41,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "recover",
         description = {
-            "Recover partitions that have lost their majority for good, and replicas whose committed records differ"
-                    + " from the leader's.",
+            "Recover partitions that have lost their majority for good, replicas whose committed records differ"
+                    + " from the leader's, and a single broker that goes on from an older copy of its data.",
             "Stop a surviving broker and run this there, with the numbers of the brokers whose data is lost for good."
                     + " Without --unsafe it only shows what it would do. Acknowledged records that only the lost"
                     + " brokers had are lost, and consumers that have read them will find other records at these"
@@ -66,8 +73,7 @@ final class ClusterRecoverCommand extends Subcommand {
             paramLabel = "N",
             split = ",",
             description =
-                    "The numbers of the brokers that are lost for good; leave it out if only this broker's state.log is"
-                            + " lost")
+                    "The numbers of the brokers that are lost for good; leave it out if no other broker is" + " lost")
     private Set<Integer> lost = new TreeSet<>();
 
     @Option(names = "--unsafe", description = "Carry out the recovery")
@@ -99,6 +105,7 @@ final class ClusterRecoverCommand extends Subcommand {
                 terminal.err().println("Nothing to recover.");
                 return 0;
             }
+            describeStore(recovery.store());
             if (!unsafe) {
                 terminal.err().println("Nothing was changed. Add --unsafe to recover " + wanted + " partitions.");
                 return 0;
@@ -109,8 +116,8 @@ final class ClusterRecoverCommand extends Subcommand {
             }
             recovery.apply();
             terminal.err()
-                    .println("Recovered " + wanted
-                            + " partitions. Start this broker, and new brokers in place of the lost ones.");
+                    .println("Recovered " + wanted + " partitions. Start this broker"
+                            + (lost.isEmpty() ? "." : ", and new brokers in place of the lost ones."));
             return 0;
         } catch (ConfigException refused) {
             throw CommandFailure.failed("Nothing was changed: " + refused.getMessage() + ".", refused);
@@ -129,6 +136,36 @@ final class ClusterRecoverCommand extends Subcommand {
         return node;
     }
 
+    private void describeStore(RecoveryStore store) {
+        store.failure().ifPresent(cause -> terminal.err()
+                .println("The store cannot be listed, because " + Printable.of(cause)
+                        + ". So it is not known what it has of the lost records, and the new epochs may repeat"
+                        + " some in the store. Tiered partitions stop their uploads then. If you can, mend the"
+                        + " store first."));
+        store.lostHistories().forEach(history -> terminal.err().println(describe(history)));
+    }
+
+    private String describe(RecoveryStore.LostHistory lostHistory) {
+        PartitionId partition = lostHistory.partition();
+        return "The store has records of " + partition + " up to offset " + (lostHistory.endOffset() - 1)
+                + " that this broker lacks. Restore them " + deadline(lostHistory) + ": barnabas remote restore "
+                + partition.topic() + " --as NAME --history " + lostHistory.history() + " --config " + config;
+    }
+
+    /** Retention deletes them with the new records at the same offsets, which cannot be older than this command. */
+    private static String deadline(RecoveryStore.LostHistory history) {
+        List<String> limits = new ArrayList<>();
+        if (history.retentionMs() >= 0) {
+            Instant due = Instant.now().plusMillis(history.retentionMs()).truncatedTo(ChronoUnit.SECONDS);
+            limits.add("before " + due + " (retention.ms)");
+        }
+        if (history.retentionBytes() >= 0) {
+            limits.add("before the partition has taken " + Sizes.rounded(history.retentionBytes())
+                    + " more (retention.bytes)");
+        }
+        return limits.isEmpty() ? "before you delete the topic or its records" : String.join(", and ", limits);
+    }
+
     private void warn(List<PartitionPlan> plans) {
         long replaced =
                 plans.stream().filter(plan -> plan.verdict() == Verdict.REPLACE).count();
@@ -145,8 +182,10 @@ final class ClusterRecoverCommand extends Subcommand {
         terminal.err()
                 .println(recovered
                         + " partitions continue with this broker's replica alone. Acknowledged records that are missing"
-                        + " in it are LOST, and all records in it count as committed. Brokers " + new TreeSet<>(lost)
-                        + " must never return with their old data.");
+                        + " in it are LOST, and all records in it count as committed."
+                        + (lost.isEmpty()
+                                ? ""
+                                : " Brokers " + new TreeSet<>(lost) + " must never return with their old data."));
     }
 
     private boolean askToConfirm() throws IOException {

@@ -7,13 +7,14 @@ import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.events.Printable;
 import barnabas.store.ObjectStore;
-import barnabas.tier.RemoteSegment;
 import barnabas.tier.StoreCatalog;
+import barnabas.tier.StoredHistory;
 import barnabas.tier.StoredPartition;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +34,8 @@ final class RemoteListCommand extends Subcommand {
 
     /**
      * A topic in JSON. {@code newest} is the time of its newest record, or null. {@code missingOffsets} counts those in
-     * gaps. {@code deleted} is the time from which {@code tiering.keep-deleted} counts, or null.
+     * gaps. {@code deleted} is the time from which {@code tiering.keep-deleted} counts, or null. The sums are those of the
+     * newest histories, and {@code histories} is empty unless a partition has several.
      */
     record Entry(
             String cluster,
@@ -43,14 +45,13 @@ final class RemoteListCommand extends Subcommand {
             long sizeBytes,
             @Nullable String newest,
             long missingOffsets,
-            @Nullable String deleted) {
+            @Nullable String deleted,
+            List<ShownHistory> histories) {
         static Entry of(StoreCatalog.Topic topic) {
-            List<StoredPartition> all = topic.partitions();
-            long newestMs = all.stream()
-                    .flatMap(each -> each.log().segments().stream())
-                    .mapToLong(RemoteSegment::newestMs)
-                    .max()
-                    .orElse(-1);
+            List<StoredHistory> all =
+                    topic.partitions().stream().map(StoredPartition::newest).toList();
+            long newestMs =
+                    all.stream().mapToLong(StoredHistory::newestMs).max().orElse(-1);
             return new Entry(
                     topic.clusterId(),
                     topic.name(),
@@ -62,7 +63,8 @@ final class RemoteListCommand extends Subcommand {
                             .flatMap(each -> each.log().gaps(each.logStart(), each.endOffset()).stream())
                             .mapToLong(gap -> gap.to() - gap.from())
                             .sum(),
-                    topic.deleted() == null ? null : topic.deleted().toString());
+                    topic.deleted() == null ? null : topic.deleted().toString(),
+                    ShownHistory.allOf(topic.partitions()));
         }
     }
 
@@ -101,7 +103,14 @@ final class RemoteListCommand extends Subcommand {
                 Objects.toString(each.deleted(), "-"),
                 each.topicId(),
                 each.cluster()));
-        return topics.isEmpty() ? "The store has no topics.\n" : table.toString();
+        return topics.isEmpty() ? "The store has no topics.\n" : table + histories(topics);
+    }
+
+    private static String histories(List<Entry> topics) {
+        String lines = topics.stream()
+                .map(each -> ShownHistory.describe("In '" + Printable.of(each.topic()) + "', ", each.histories()))
+                .collect(Collectors.joining());
+        return lines.isEmpty() ? "" : lines + "`barnabas remote restore --history N` chooses a history.\n";
     }
 
     private static String unknown(List<String> keys) {

@@ -7,6 +7,7 @@ import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.tier.StoreCatalog;
+import barnabas.tier.StoredHistory;
 import barnabas.tier.StoredPartition;
 import java.io.IOException;
 import java.time.Instant;
@@ -26,13 +27,14 @@ import picocli.CommandLine.Option;
             "Copy the committed records of a topic in the store into a new topic, with their partitions, keys, headers"
                     + " and timestamps. The topic and its cluster may be gone.",
             "The offsets are new, so move groups by time with `barnabas group seek`. The exit code is 1 if the store"
-                    + " lacks a part of the log or is damaged; all the rest is restored then."
+                    + " lacks a part of the log or is damaged; all the rest is restored then. It is also 1 if the store has"
+                    + " several histories and --history chooses none; the newest is restored then."
         },
         footer = {"", "Examples:", "  barnabas remote restore orders --as orders-restored --config conf/node.conf"})
 final class RemoteRestoreCommand extends KafkaCommand {
     /**
      * A partition in JSON. The offsets are those of the source: nothing was uploaded from {@code end} on.
-     * {@code lastRecord} is the time of the last restored record, or null.
+     * {@code lastRecord} is the time of the last restored record, or null. {@code leftOut} has the other histories.
      */
     record Restored(
             int partition,
@@ -40,7 +42,9 @@ final class RemoteRestoreCommand extends KafkaCommand {
             long start,
             long end,
             @Nullable String lastRecord,
-            List<StoredPartition.Loss> lost) {}
+            List<StoredHistory.Loss> lost,
+            int history,
+            List<ShownHistory> leftOut) {}
 
     @Option(
             names = "--as",
@@ -78,21 +82,28 @@ final class RemoteRestoreCommand extends KafkaCommand {
             }
         }
         terminal.print(format.of(restored, () -> text(restored)));
-        return restored.stream().allMatch(each -> each.lost().isEmpty()) ? 0 : CommandFailure.FAILED;
+        boolean isComplete = restored.stream()
+                .allMatch(each -> each.lost().isEmpty() && (each.leftOut().isEmpty() || topic.choosesHistory()));
+        return isComplete ? 0 : CommandFailure.FAILED;
     }
 
-    private static Restored restore(StoredPartition partition, RestoredTopic target) throws IOException {
+    private Restored restore(StoredPartition partition, RestoredTopic target) throws IOException {
         RestoredTopic.Partition writer = target.partition(partition.number());
-        List<StoredPartition.Loss> lost = partition.forEachCommitted(writer::send);
+        StoredHistory history = topic.historyOf(partition);
+        List<StoredHistory.Loss> lost = history.forEachCommitted(writer::send);
         return new Restored(
                 partition.number(),
                 writer.records(),
-                partition.logStart(),
-                partition.endOffset(),
+                history.logStart(),
+                history.endOffset(),
                 writer.lastMs() < 0
                         ? null
                         : Instant.ofEpochMilli(writer.lastMs()).toString(),
-                lost);
+                lost,
+                history.number(),
+                ShownHistory.allOf(List.of(partition)).stream()
+                        .filter(other -> other.history() != history.number())
+                        .toList());
     }
 
     private String text(List<Restored> restored) {
@@ -101,9 +112,15 @@ final class RemoteRestoreCommand extends KafkaCommand {
                 each.partition(), each.records(), each.start(), each.end(), Objects.toString(each.lastRecord(), "-")));
         StringBuilder text = new StringBuilder(table.toString());
         restored.forEach(each -> text.append(RemoteVerifyCommand.describeLosses(each.partition(), each.lost())));
+        List<ShownHistory> leftOut =
+                restored.stream().flatMap(each -> each.leftOut().stream()).toList();
+        text.append(ShownHistory.describe("NOT RESTORED: ", leftOut));
         return text + "Restored "
                 + restored.stream().mapToLong(Restored::records).sum() + " records into '" + name
                 + "', which has no retention.\n"
-                + "Records from END on were not uploaded. A transaction that reached beyond an END is incomplete.\n";
+                + (leftOut.isEmpty()
+                        ? "Records from END on were not uploaded."
+                        : "Restore another history with --history N, into another topic.")
+                + " A transaction that reached beyond an END is incomplete.\n";
     }
 }

@@ -5,10 +5,10 @@ import barnabas.config.ConfigException;
 import barnabas.config.TieringRows;
 import barnabas.server.config.NodeConfig;
 import barnabas.store.ObjectStore;
-import barnabas.store.StoreException;
 import barnabas.store.StoreLocation;
 import barnabas.tier.StoreCatalog;
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ final class StoreOptions {
         ObjectStore opened = location().open();
         try {
             return topic == null ? StoreCatalog.read(opened) : StoreCatalog.read(opened, topic);
-        } catch (StoreException failed) {
+        } catch (IOException failed) {
             String hint = config == null && store == null ? ". Name the store with --config or --store" : "";
             throw CommandFailure.failed("Nothing can be listed, because " + failed.getMessage() + hint + ".", failed);
         }

@@ -3,13 +3,15 @@ package barnabas.cli.remote;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.Terminal;
 import barnabas.tier.StoreCatalog;
+import barnabas.tier.StoredHistory;
+import barnabas.tier.StoredPartition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The arguments that choose one topic in a store. */
+/** The arguments that choose one topic in a store, and one of its histories. */
 final class StoredTopicOptions {
     @Parameters(paramLabel = "TOPIC", description = "The name of the topic in the store")
     private String topic = "";
@@ -20,8 +22,29 @@ final class StoredTopicOptions {
             description = "Which one, if the store has several topics of this name")
     private @Nullable String topicId;
 
+    @Option(
+            names = "--history",
+            paramLabel = "N",
+            description =
+                    "Which history, if the store has several, as after `barnabas cluster recover`. The oldest is 1."
+                            + " A partition with fewer histories contributes its newest one")
+    private @Nullable Integer history;
+
     @Mixin
     private final StoreOptions store = new StoreOptions();
+
+    boolean choosesHistory() {
+        return history != null;
+    }
+
+    boolean chooses(StoredHistory stored) {
+        return history != null && history == stored.number();
+    }
+
+    /** The chosen history, or else the newest. */
+    StoredHistory historyOf(StoredPartition partition) {
+        return history == null ? partition.newest() : partition.history(history);
+    }
 
     StoreCatalog.Topic read(Terminal terminal) {
         List<StoreCatalog.Topic> found = store.read(topic).topics().stream()
@@ -37,6 +60,14 @@ final class StoredTopicOptions {
                                     + "': see `barnabas remote list`, and choose one with --topic-id.");
         }
         StoreCatalog.Topic chosen = found.get(0);
+        int histories = chosen.partitions().stream()
+                .mapToInt(each -> each.histories().size())
+                .max()
+                .orElse(1);
+        if (history != null && (history < 1 || history > histories)) {
+            throw CommandFailure.failed("The topic '" + topic + "' has no history " + history + ". Its newest is "
+                    + histories + ": see `barnabas remote list`.");
+        }
         if (chosen.deleted() != null) {
             terminal.err()
                     .println("barnabas: The topic was deleted at " + chosen.deleted()

@@ -36,10 +36,7 @@ record StoreChecks(DoctorReport findings) {
         checkAccess(brokers);
         first(brokers, BrokerTiering::damaged)
                 .forEach(each -> findings.addProblem(
-                        STORE,
-                        name(each) + ": " + Printable.of(String.valueOf(each.damage())),
-                        "`barnabas remote verify " + each.topic()
-                                + "` names all damage; bring the objects back from a backup, or delete the records"));
+                        STORE, name(each) + ": " + Printable.of(String.valueOf(each.damage())), remedy(each)));
         String lagging = first(brokers, BrokerTiering::lagging)
                 .map(each -> name(each) + " by " + each.lagSegments() + " segments")
                 .collect(Collectors.joining(", "));
@@ -54,6 +51,19 @@ record StoreChecks(DoctorReport findings) {
                         STORE,
                         Printable.of(folder) + " belongs to no topic, and is not marked as deleted",
                         "restore it with `barnabas remote restore`, or delete this folder"));
+    }
+
+    private static String remedy(TieredPartition damaged) {
+        String verify = "`barnabas remote verify " + damaged.topic() + "`";
+        if (damaged.uploadsStopped()) {
+            return "the disk fills meanwhile. For a partition with one replica, stop its broker and run `barnabas"
+                    + " cluster recover --unsafe`. Otherwise " + verify + " names the other history: restore it if you"
+                    + " need it, and move its objects out of the store";
+        }
+        return damaged.twoHistories()
+                ? verify + " names both, and `barnabas remote restore --history N` restores one. Move the objects of"
+                        + " the older history out of the store, and the newer one is served"
+                : verify + " names all damage; bring the objects back from a backup, or delete the records";
     }
 
     private void checkAccess(List<BrokerTiering> brokers) {

@@ -43,7 +43,9 @@ public final class TieringViews {
             int lagSegments,
             long lagBytes,
             boolean lags,
-            @Nullable String damage) {
+            @Nullable String damage,
+            boolean uploadsStopped,
+            boolean twoHistories) {
         static TieredPartition of(TopicPartition partition, RemoteStatus status) {
             return new TieredPartition(
                     partition.topic(),
@@ -55,7 +57,9 @@ public final class TieringViews {
                     status.lagSegments(),
                     status.lagBytes(),
                     status.lags(),
-                    status.damage());
+                    status.damage(),
+                    status.isStopped(),
+                    status.hasTwoHistories());
         }
     }
 }

@@ -138,6 +138,15 @@ public final class Cluster implements AutoCloseable {
         return this;
     }
 
+    /** Starts the brokers that do not run, at the same time. */
+    void startStopped() throws IOException {
+        List<Node> stopped = nodes.stream().filter(node -> !node.isAlive()).toList();
+        for (Node node : stopped) {
+            node.launch();
+        }
+        stopped.forEach(Node::awaitStarted);
+    }
+
     /** Adds a Barnabas broker that is not started yet, with the others' settings and these. */
     public Node addBroker(String... settings) {
         BarnabasNode added = BarnabasNode.joining(nodes.size() + 1, (BarnabasNode) node(1), List.of(settings));

@@ -1,14 +1,13 @@
 package barnabas.it.cluster;
 
+import static barnabas.it.cluster.RecoverCommand.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.it.BrokerProcess;
+import barnabas.it.cluster.RecoverCommand.Ended;
 import barnabas.testkit.process.Folders;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,36 +23,13 @@ import org.junit.jupiter.api.Test;
 /** Rule M9: two of three brokers lose their data, including the majority of the metadata. */
 @Tag("cluster")
 class RecoverIT {
-    private static final Path BARNABAS = Path.of(System.getProperty("barnabas.distribution", "target/barnabas"))
-            .resolve("bin/barnabas");
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final Cluster cluster = Cluster.barnabas();
 
-    record Ended(int exitCode, String said) {}
-
     @AfterEach
     void close() {
         cluster.close();
-    }
-
-    static Ended recover(Node node, String... options) throws Exception {
-        BrokerProcess broker = ((BarnabasNode) node).broker();
-        List<String> command = new ArrayList<>(List.of(
-                BARNABAS.toAbsolutePath().toString(),
-                "cluster",
-                "recover",
-                "--config",
-                broker.folder().resolve("node.conf").toString()));
-        command.addAll(List.of(options));
-        Process process = new ProcessBuilder(command)
-                .directory(broker.folder().toFile())
-                .redirectErrorStream(true)
-                .start();
-        process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        return new Ended(process.exitValue(), said);
     }
 
     @Test
@@ -88,10 +64,7 @@ class RecoverIT {
                 .as("partitions of the metadata, orders, never-written and __consumer_offsets")
                 .contains("Recovered 9 partitions.");
 
-        for (Node node : cluster.nodes()) {
-            node.launch();
-        }
-        cluster.nodes().forEach(Node::awaitStarted);
+        cluster.startStopped();
         cluster.awaitInSync("orders", TIMEOUT);
         cluster.awaitInSync("never-written", TIMEOUT);
         assertThat(records(cluster)).isEqualTo(300);

@@ -133,7 +133,7 @@ class RepairsIT {
         assertThat(run("cluster remove 3").err()).contains("pair-0", "barnabas cluster recover");
 
         assertThat(cluster.node(2).terminate()).isZero();
-        assertThat(RecoverIT.recover(cluster.node(2), "--lost", "3", "--unsafe", "--yes")
+        assertThat(RecoverCommand.recover(cluster.node(2), "--lost", "3", "--unsafe", "--yes")
                         .said())
                 .contains("Recovered 1 partition");
         cluster.node(2).start();

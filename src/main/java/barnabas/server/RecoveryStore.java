@@ -1,0 +1,111 @@
+package barnabas.server;
+
+import barnabas.config.TopicSettings;
+import barnabas.log.LogView;
+import barnabas.model.PartitionId;
+import barnabas.model.Position;
+import barnabas.model.TopicIdPartition;
+import barnabas.store.ObjectStore;
+import barnabas.store.StoreLocation;
+import barnabas.tier.StoreCatalog;
+import barnabas.tier.StoredHistory;
+import barnabas.tier.StoredPartition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a forced recovery learns from the store of tiered topics (rules U4, U29). A store that fails does not prevent the
+ * recovery, because the leaders compare it with their logs anyway (rule U32). Blocks.
+ */
+public final class RecoveryStore implements AutoCloseable {
+    /**
+     * A history in the store with records that the recovered log lacks. Retention deletes its objects as the log start
+     * passes their ends.
+     *
+     * @param history its number for {@code barnabas remote restore}
+     * @param retentionMs negative if the topic has no such limit, as with {@code retentionBytes}
+     */
+    public record LostHistory(
+            PartitionId partition, int history, long endOffset, long retentionMs, long retentionBytes) {}
+
+    private final @Nullable ObjectStore store;
+    private final Supplier<String> clusterId;
+    private final List<LostHistory> lostHistories = new ArrayList<>();
+    private @Nullable Map<TopicIdPartition, StoredPartition> partitions;
+    private @Nullable String failure;
+
+    /**
+     * @param location null if the broker has no store
+     * @param clusterId is asked only if there are topics, and so a cluster
+     */
+    RecoveryStore(@Nullable StoreLocation location, Supplier<String> clusterId) {
+        this.store = location == null ? null : location.open();
+        this.clusterId = clusterId;
+    }
+
+    /** Why the store could not be listed or read. */
+    public Optional<String> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    public List<LostHistory> lostHistories() {
+        return List.copyOf(lostHistories);
+    }
+
+    int highestEpoch(PartitionId id) {
+        return find(id).map(StoredPartition::highestEpoch).orElse(Position.NO_EPOCH);
+    }
+
+    /** Notes the histories that a partition loses if it continues with this log. */
+    void compare(PartitionId id, LogView log, TopicSettings settings) {
+        try {
+            for (StoredHistory history :
+                    find(id).map(StoredPartition::histories).orElse(List.of())) {
+                if (history.hasRecordsMissingIn(log)) {
+                    lostHistories.add(new LostHistory(
+                            id,
+                            history.number(),
+                            history.endOffset(),
+                            settings.retentionMs(),
+                            settings.retentionBytes()));
+                }
+            }
+        } catch (IOException unreadable) {
+            failure = String.valueOf(unreadable.getMessage());
+        }
+    }
+
+    /** Lists the store at the first call. The topic need not be tiered here, because the metadata can be old. */
+    private Optional<StoredPartition> find(PartitionId id) {
+        if (partitions == null) {
+            partitions = store == null ? Map.of() : list(store);
+        }
+        return Optional.ofNullable(partitions.get(id.topicIdPartition()));
+    }
+
+    private Map<TopicIdPartition, StoredPartition> list(ObjectStore opened) {
+        Map<TopicIdPartition, StoredPartition> listed = new HashMap<>();
+        try {
+            for (StoreCatalog.Topic topic :
+                    StoreCatalog.readCluster(opened, clusterId.get()).topics()) {
+                topic.partitions().forEach(each -> listed.put(new TopicIdPartition(topic.id(), each.number()), each));
+            }
+        } catch (IOException unlisted) {
+            failure = String.valueOf(unlisted.getMessage());
+        }
+        return listed;
+    }
+
+    @Override
+    public void close() {
+        if (store != null) {
+            store.close();
+        }
+    }
+}

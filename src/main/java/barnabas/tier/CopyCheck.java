@@ -1,0 +1,149 @@
+package barnabas.tier;
+
+import barnabas.log.LogView;
+import barnabas.model.LeaderEpochs;
+import barnabas.tier.SegmentComparison.Depth;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the remote segments above the local start with the leader's log, and carries out what {@link Adoption} decides
+ * (rule U32). Upkeep uses it on one thread at a time, where it blocks. Any thread can ask for its findings.
+ */
+final class CopyCheck {
+    /** So that a partition with many segments does not keep the others from the threads for upkeep. */
+    private static final int SEGMENTS_PER_TURN = 16;
+
+    enum Result {
+        /** The path has only copies of the log. */
+        PASSED,
+        /** Further segments have to be compared. */
+        UNFINISHED,
+        /** The leader must neither upload nor delete local segments. */
+        STOPPED
+    }
+
+    private final TieredStorage shared;
+    private final RemoteReader reader;
+    private final RemoteList list;
+    private final LeaderEpochs epochs;
+    private final Generations generations;
+    private final Runnable wake;
+    private final SegmentComparison comparison;
+    private final Adoption adoption;
+    private volatile boolean hasFinished;
+    private volatile @Nullable String stopCause;
+
+    /** @param wake runs when the first check has finished */
+    CopyCheck(
+            TieredStorage shared,
+            RemoteReader reader,
+            RemoteList list,
+            LeaderEpochs epochs,
+            Generations generations,
+            Runnable wake) {
+        this.shared = shared;
+        this.reader = reader;
+        this.list = list;
+        this.epochs = epochs;
+        this.generations = generations;
+        this.wake = wake;
+        this.comparison = new SegmentComparison(reader);
+        this.adoption = new Adoption(epochs);
+    }
+
+    /** Whether the leader knows its remote end. */
+    boolean hasFinished() {
+        return hasFinished;
+    }
+
+    /** Null unless the result is {@link Result#STOPPED}. */
+    @Nullable String stopCause() {
+        return stopCause;
+    }
+
+    /** Compares the segments that the newest listing has added. */
+    Result run(LogView log) throws IOException {
+        RemoteList.Known listed = list.current();
+        LogOffsets offsets = list.offsets();
+        List<RemoteSegment> candidates = listed.candidates(offsets.localStart());
+        List<RemoteSegment> unknown = adoption.toCompare(candidates, offsets.upTo(log.endOffset()));
+        for (RemoteSegment segment : unknown.subList(0, Math.min(unknown.size(), SEGMENTS_PER_TURN))) {
+            try {
+                adoption.compared(segment, comparison.withLog(segment, log, Depth.SIZE_AND_LAST_BLOCK));
+            } catch (RemoteDamageException damage) {
+                prepareRepeatedUpload(segment, damage);
+                return Result.UNFINISHED;
+            }
+        }
+        if (unknown.size() > SEGMENTS_PER_TURN) {
+            return Result.UNFINISHED;
+        }
+        Adoption.Mismatch obstacle = adoption.obstacle(candidates).orElse(null);
+        if (obstacle != null && isOwnUploadBeforeCompaction(obstacle) && generations.areSupported()) {
+            generations.beginNext();
+            return Result.UNFINISHED;
+        }
+        list.adopt(adoption.adopted(candidates));
+        setObstacle(obstacle);
+        if (!hasFinished) {
+            hasFinished = true;
+            wake.run();
+        }
+        return obstacle == null ? Result.PASSED : Result.STOPPED;
+    }
+
+    private boolean isOwnUploadBeforeCompaction(Adoption.Mismatch obstacle) {
+        return obstacle.difference() == Difference.COMPACTION
+                && obstacle.segment().uploaderEpoch() == epochs.own();
+    }
+
+    private void setObstacle(Adoption.@Nullable Mismatch obstacle) {
+        if (obstacle == null) {
+            stopCause = null;
+            return;
+        }
+        boolean isNew = stopCause == null;
+        String cause = "nothing is uploaded and no local segment is deleted, because the object "
+                + reader.keys().folder(reader.partition()) + obstacle.segment().name()
+                + (obstacle.difference().isOfTwoHistories()
+                        ? " has records that this log lacks, as when a broker goes on from an older copy of its data"
+                        : " was uploaded before the log was compacted; the next election of a leader ends this");
+        stopCause = cause;
+        // A leader that was replaced a moment ago also finds such objects, namely those of its successor.
+        if (isNew && obstacle.segment().uploaderEpoch() <= epochs.own()) {
+            shared.reportDamage(reader.partition(), new RemoteDamageException(cause));
+        }
+    }
+
+    void uploaded(RemoteSegment segment) {
+        adoption.uploaded(segment);
+    }
+
+    /** Whether the store has just shown that a segment of the path has the bytes of the local log (rule U8). */
+    boolean confirm(RemoteSegment segment, LogView log) throws IOException {
+        // The checksums of an upload were computed from this log, which only compaction can have changed since.
+        Depth depth = adoption.isOwnUpload(segment) ? Depth.SIZE_AND_LAST_BLOCK : Depth.ALL_BLOCKS;
+        try {
+            Difference difference = comparison.withLog(segment, log, depth);
+            if (difference != Difference.NONE) {
+                adoption.compared(segment, difference);
+            }
+            return difference == Difference.NONE;
+        } catch (RemoteDamageException damage) {
+            prepareRepeatedUpload(segment, damage);
+            return false;
+        }
+    }
+
+    /** An object that the store no longer lists is not reported, because a later leader may have deleted it. */
+    private void prepareRepeatedUpload(RemoteSegment unreadable, RemoteDamageException damage) throws IOException {
+        if (list.load().local().stream().anyMatch(each -> each.name().equals(unreadable.name()))) {
+            shared.reportDamage(reader.partition(), damage);
+            list.reject(unreadable);
+            // Only a new listing leaves the rejected object out.
+            list.load();
+        }
+    }
+}

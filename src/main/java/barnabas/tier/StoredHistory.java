@@ -1,0 +1,131 @@
+package barnabas.tier;
+
+import barnabas.log.AbortedBatches;
+import barnabas.log.LogView;
+import barnabas.records.CorruptBatchException;
+import barnabas.records.LogRecord;
+import barnabas.records.RecordBatches;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One history of a partition, as the store alone shows it (rules U28, U29). */
+public final class StoredHistory {
+    /** Offsets that cannot be read. {@code cause} is a sentence without its full stop, and names the object. */
+    public record Loss(long from, long to, String cause) {}
+
+    private final RemoteReader reader;
+    private final long logStart;
+    private final int number;
+    private final RemoteLog log;
+    private final List<RemoteSegment> exclusive;
+
+    /** @param exclusive the segments that belong to no other history of the partition */
+    StoredHistory(RemoteReader reader, long logStart, int number, RemoteLog log, List<RemoteSegment> exclusive) {
+        this.reader = reader;
+        this.logStart = logStart;
+        this.number = number;
+        this.log = log;
+        this.exclusive = exclusive;
+    }
+
+    public int partition() {
+        return reader.partition().partition();
+    }
+
+    /** The oldest history of a partition has the number 1. */
+    public int number() {
+        return number;
+    }
+
+    /** The keys of the objects that belong to no other history of the partition. */
+    public List<String> exclusiveObjects() {
+        return exclusive.stream()
+                .map(each -> reader.keys().folder(reader.partition()) + each.name())
+                .toList();
+    }
+
+    /** The newest timestamp of its records; -1 if they have none. */
+    public long newestMs() {
+        return log.segments().stream().mapToLong(RemoteSegment::newestMs).max().orElse(-1);
+    }
+
+    /** Whether it has records that a replica's log lacks, apart from those below that log's start. Blocks. */
+    public boolean hasRecordsMissingIn(LogView local) throws IOException {
+        if (log.endOffset() <= local.startOffset() || log.endOffset() > local.endOffset()) {
+            return log.endOffset() > local.endOffset();
+        }
+        RemoteSegment last = log.segments().get(log.segments().size() - 1);
+        return new SegmentComparison(reader)
+                .withLog(last, local, SegmentComparison.Depth.SIZE_AND_LAST_BLOCK)
+                .isOfTwoHistories();
+    }
+
+    public long logStart() {
+        return logStart;
+    }
+
+    /** What the partition had from this offset on was not uploaded. */
+    public long endOffset() {
+        return Math.max(logStart, log.endOffset());
+    }
+
+    public RemoteLog log() {
+        return log;
+    }
+
+    /**
+     * Passes on the committed records in order, and continues behind whatever is lost. Blocks.
+     *
+     * @return the gaps and the damaged parts, in the order of their offsets (rule U30)
+     * @throws IOException if the store fails
+     */
+    public List<Loss> forEachCommitted(Consumer<LogRecord> visitor) throws IOException {
+        List<Loss> losses = new ArrayList<>();
+        for (RemoteLog.Gap gap : log.gaps(logStart, endOffset())) {
+            losses.add(new Loss(gap.from(), gap.to(), reader.describe(gap)));
+        }
+        for (RemoteSegment segment : log.segments()) {
+            try {
+                read(segment, visitor, losses);
+            } catch (RemoteDamageException damage) {
+                losses.add(new Loss(segment.baseOffset(), segment.endOffset(), String.valueOf(damage.getMessage())));
+            }
+        }
+        losses.sort(Comparator.comparingLong(Loss::from));
+        return losses;
+    }
+
+    /** Reads everything, and returns what is lost. What retention deletes meanwhile is no loss. Blocks. */
+    public List<Loss> verify() throws IOException {
+        List<Loss> losses = forEachCommitted(record -> {});
+        long startNow = reader.listFolder().logStart();
+        return losses.stream().filter(loss -> loss.to() > startNow).toList();
+    }
+
+    private void read(RemoteSegment segment, Consumer<LogRecord> visitor, List<Loss> losses) throws IOException {
+        Footer footer = reader.footer(segment);
+        AbortedBatches aborted = new AbortedBatches(footer.aborted());
+        for (Footer.Block block : footer.blocks()) {
+            try {
+                if (block.endOffset() > logStart) {
+                    RecordBatches.visit(
+                            reader.block(segment, block), Math.max(logStart, block.firstOffset()), (batch, record) -> {
+                                if (!aborted.contains(batch)) {
+                                    visitor.accept(record);
+                                }
+                            });
+                }
+            } catch (RemoteDamageException damage) {
+                losses.add(new Loss(block.firstOffset(), block.endOffset(), String.valueOf(damage.getMessage())));
+            } catch (CorruptBatchException unreadable) {
+                losses.add(new Loss(
+                        block.firstOffset(),
+                        block.endOffset(),
+                        "the records of " + segment.name() + " cannot be read: " + unreadable.getMessage()));
+            }
+        }
+    }
+}
