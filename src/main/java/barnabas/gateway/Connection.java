@@ -8,6 +8,7 @@ import akka.actor.DeadLetterSuppression;
 import akka.actor.PoisonPill;
 import akka.io.Tcp;
 import akka.io.TcpMessage;
+import barnabas.queue.SessionEnd;
 import barnabas.sockets.WireChannel;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import scala.PartialFunction;
@@ -73,6 +75,7 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     private final ResponseQueue responses = new ResponseQueue();
     private final Throttle throttle;
     private final Responder responder;
+    private final long openedNanos = System.nanoTime();
     private Cancellable pauseTimer = Cancellable.alreadyCancelled();
 
     /** Bytes of the budget held by requests that are not answered yet. */
@@ -94,7 +97,10 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     /** The newest request, if its handler wants to know when another one follows ({@link Reply#onNext}). */
     private @Nullable PendingRequest waiting;
 
-    private Runnable onClose = () -> {};
+    /** Null unless a request has opened a share session. */
+    private @Nullable Consumer<SessionEnd> endShareSession;
+
+    private SessionEnd sessionEnd = SessionEnd.BY_MEMBER;
 
     /** The thread that is running this actor. Responses given on it need no message. */
     private @Nullable Thread actorThread;
@@ -130,7 +136,9 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
         shared.requests().requestEnded(requestBytes);
         responses.dropWaiting();
         shared.responses().release(responses.heldBytes());
-        onClose.run();
+        if (endShareSession != null) {
+            endShareSession.accept(sessionEnd);
+        }
     }
 
     @Override
@@ -465,10 +473,12 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     }
 
     @Override
-    public void closeWhenAnswered(String reason) {
+    public void refer(Referral referral) {
         execute(() -> {
-            if (!finishing) {
-                logClose(reason);
+            Duration age = Duration.ofNanos(System.nanoTime() - openedNanos);
+            if (!finishing && referral.closes(dispatcher.software(), age, endShareSession != null)) {
+                logClose(referral.reason());
+                sessionEnd = SessionEnd.BY_REFERRAL;
                 finish();
                 refused = true;
             }
@@ -476,8 +486,8 @@ final class Connection extends AbstractActor implements PendingRequest.Owner, By
     }
 
     @Override
-    public void onClose(Runnable closed) {
-        onClose = closed;
+    public void holdShareSession(Consumer<SessionEnd> end) {
+        endShareSession = end;
     }
 
     @Override

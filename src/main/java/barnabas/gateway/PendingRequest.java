@@ -1,6 +1,7 @@
 package barnabas.gateway;
 
 import akka.actor.DeadLetterSuppression;
+import barnabas.queue.SessionEnd;
 import barnabas.records.WireBytes;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -44,11 +45,11 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
         /** {@code pending} wants to know when the client sends another request. Called while handling. */
         void notifyOnNextRequest(PendingRequest pending);
 
-        /** See {@link Reply#onClose}. */
-        void onClose(Runnable closed);
+        /** See {@link Reply#holdShareSession}. */
+        void holdShareSession(Consumer<SessionEnd> end);
 
-        /** See {@link Reply#closeWhenAnswered}. */
-        void closeWhenAnswered(String reason);
+        /** See {@link Reply#refer}. */
+        void refer(Referral referral);
 
         int recordBytesAvailable();
     }
@@ -167,8 +168,8 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
     }
 
     @Override
-    public void closeWhenAnswered(String reason) {
-        owner.closeWhenAnswered(reason);
+    public void refer(Referral referral) {
+        owner.refer(referral);
     }
 
     @Override
@@ -197,8 +198,8 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
     }
 
     @Override
-    public void onClose(Runnable closed) {
-        owner.onClose(closed);
+    public void holdShareSession(Consumer<SessionEnd> end) {
+        owner.holdShareSession(end);
     }
 
     /** Another request waits for this one's response, or none will follow. Called on the connection's thread. */

@@ -1,6 +1,8 @@
 package barnabas.gateway;
 
+import barnabas.queue.SessionEnd;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -33,10 +35,11 @@ public interface Reply<A extends ApiMessage> {
     void refuse(A response, String reason);
 
     /**
-     * Takes no further requests, and closes the connection when all that it has taken are answered, this one included.
-     * Logs one line. Can be called from any thread.
+     * Makes the client ask another broker, if the referral {@linkplain Referral#closes closes} this connection. Then the
+     * connection takes no further requests, logs one line, and closes when all that it has taken are answered, this one
+     * included. Can be called from any thread.
      */
-    void closeWhenAnswered(String reason);
+    void refer(Referral referral);
 
     /**
      * Reports an unexpected error. It is logged, and the client gets UNKNOWN_SERVER_ERROR in the response format of
@@ -65,10 +68,11 @@ public interface Reply<A extends ApiMessage> {
     void onNext(Runnable answer);
 
     /**
-     * For state that belongs to the connection: {@code closed} runs on its thread when it has ended, AFTER what was
-     * given to {@link #onDisconnect}. Call this while handling a request. It replaces what earlier requests have given.
+     * Notes that the request opens a share session, which ends with the connection. {@code end} runs on the connection's
+     * thread, AFTER what was given to {@link #onDisconnect}. Call this while handling a request. It replaces what earlier
+     * requests have given.
      */
-    void onClose(Runnable closed);
+    void holdShareSession(Consumer<SessionEnd> end);
 
     /**
      * The bytes of records that a response should hold at most for now. This sinks to 0 when slow readers leave many

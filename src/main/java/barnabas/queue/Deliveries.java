@@ -115,7 +115,7 @@ public final class Deliveries {
             request.acknowledgements()
                     .forEach((partition, batches) -> acknowledge(pending, partition, batches, request.mayRenew()));
             if (request.epoch() == ShareRequest.CLOSES) {
-                close(session);
+                close(session, SessionEnd.BY_MEMBER);
             }
         }
         unanswered.put(ticket, pending);
@@ -188,17 +188,17 @@ public final class Deliveries {
     }
 
     /** Closes the sessions that this connection has opened (rule Q2). */
-    public void onDisconnected(long connection) {
+    public void onDisconnected(long connection, SessionEnd end) {
         for (ShareSession session : sessions.openedBy(connection)) {
             abortFetchesOf(session.member());
-            close(session);
+            close(session, end);
         }
     }
 
-    private void close(ShareSession session) {
+    private void close(ShareSession session, SessionEnd end) {
         sessions.close(session);
         partitions.forEachOpen((partition, open) -> {
-            if (open.locks().releaseAll(session.member())) {
+            if (open.locks().releaseAll(session.member(), end)) {
                 partitions.markChanged(partition);
             }
         });

@@ -167,12 +167,15 @@ final class Locks {
         }
     }
 
-    /** The session of a member has closed (rule Q2). Returns whether it had locks here. */
-    boolean releaseAll(String member) {
+    /** The session of a member has closed (rules Q2, Q19). Returns whether it had locks here. */
+    boolean releaseAll(String member, SessionEnd end) {
         List<Run> held = records.all().stream()
                 .filter(run -> run.state == Run.State.LOCKED && run.member.equals(member))
                 .toList();
-        held.forEach(run -> failAttempt(run, Settlement.TIMED_OUT));
+        held.forEach(
+                end == SessionEnd.BY_REFERRAL
+                        ? this::unlockWithoutAttempt
+                        : run -> failAttempt(run, Settlement.TIMED_OUT));
         return !held.isEmpty();
     }
 

@@ -2,8 +2,10 @@ package barnabas.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.queue.SessionEnd;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.Consumer;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -52,7 +54,7 @@ class PendingRequestTest implements PendingRequest.Owner {
     public void notifyOnNextRequest(PendingRequest waiting) {}
 
     @Override
-    public void onClose(Runnable closed) {}
+    public void holdShareSession(Consumer<SessionEnd> end) {}
 
     @Override
     public int recordBytesAvailable() {
@@ -60,7 +62,7 @@ class PendingRequestTest implements PendingRequest.Owner {
     }
 
     @Override
-    public void closeWhenAnswered(String reason) {
+    public void refer(Referral referral) {
         throw new UnsupportedOperationException();
     }
 }

@@ -331,12 +331,24 @@ class DeliveriesTest {
 
         assertThat(queue.confirm("a", say(ACCEPT, 0, 0))).isEqualTo(Errors.NONE);
         assertThat(queue.delivered(waiting)).isEmpty();
-        queue.run(() -> queue.deliveries.onDisconnected(-1));
+        queue.run(() -> queue.deliveries.onDisconnected(-1, SessionEnd.BY_MEMBER));
         queue.user = "User:eve";
         assertThat(errorOf(queue.acknowledge("a", say(ACCEPT, 1, 1)))).isEqualTo(Errors.SHARE_SESSION_NOT_FOUND);
         assertThat(queue.records().locked()).isOne();
         queue.disconnect("a");
         assertThat(queue.records().locked()).isZero();
+    }
+
+    /** Rules Q19 and C7. */
+    @Test
+    void aConnectionThatTheBrokerClosesForAReferralCostsNoAttempt() {
+        queue.append(1);
+        queue.fetch("a", 1);
+        queue.run(() -> queue.deliveries.onDisconnected("a".hashCode(), SessionEnd.BY_REFERRAL));
+
+        assertThat(queue.fetch("b", 1)).isEqualTo("0#1");
+        queue.disconnect("b");
+        assertThat(queue.fetch("c", 1)).isEqualTo("0#2");
     }
 
     @Test

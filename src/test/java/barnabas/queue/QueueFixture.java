@@ -176,7 +176,7 @@ final class QueueFixture implements QueueHost {
 
     void disconnect(String member) {
         epochs.remove(member);
-        run(() -> deliveries.onDisconnected(member.hashCode()));
+        run(() -> deliveries.onDisconnected(member.hashCode(), SessionEnd.BY_MEMBER));
     }
 
     static Acknowledgement.Batch say(Acknowledgement.Type type, long first, long last) {

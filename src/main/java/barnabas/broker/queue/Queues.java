@@ -9,6 +9,7 @@ import barnabas.model.TopicIdPartition;
 import barnabas.queue.Deliveries;
 import barnabas.queue.QueueStatus;
 import barnabas.queue.Redelivered;
+import barnabas.queue.SessionEnd;
 import barnabas.queue.ShareRequest;
 import barnabas.queue.ShareResponse;
 import java.util.List;
@@ -82,9 +83,9 @@ public final class Queues implements ShareLeaders {
     }
 
     /** Closes the sessions of a connection (rule Q2). */
-    public void disconnected(long connection) {
+    public void disconnected(long connection, SessionEnd end) {
         String group = groupsByConnection.remove(connection);
-        ShareGroupActor.Call call = new ShareGroupActor.Disconnected(connection);
+        ShareGroupActor.Call call = new ShareGroupActor.Disconnected(connection, end);
         if (SEVERAL_GROUPS.equals(group)) {
             groups.values().forEach(running -> running.tell(call));
         } else if (group != null) {

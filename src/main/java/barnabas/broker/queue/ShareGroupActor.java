@@ -16,6 +16,7 @@ import barnabas.queue.Deliveries;
 import barnabas.queue.Now;
 import barnabas.queue.QueueStatus;
 import barnabas.queue.Redelivered;
+import barnabas.queue.SessionEnd;
 import barnabas.queue.ShareRequest;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,7 @@ final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
 
     record Cancel(long ticket, String member) implements Call {}
 
-    record Disconnected(long connection) implements Call {}
+    record Disconnected(long connection, SessionEnd end) implements Call {}
 
     record CoordinatorFound() implements Call {}
 
@@ -120,7 +121,9 @@ final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
                         Handle.class, call -> onCall(() -> driver.handle(call.ticket(), call.request(), call.reply())))
                 .onMessage(StopWaiting.class, call -> onCall(() -> deliveries.stopWaiting(call.ticket())))
                 .onMessage(Cancel.class, call -> onCall(() -> deliveries.cancel(call.ticket(), call.member())))
-                .onMessage(Disconnected.class, call -> onCall(() -> deliveries.onDisconnected(call.connection())))
+                .onMessage(
+                        Disconnected.class,
+                        call -> onCall(() -> deliveries.onDisconnected(call.connection(), call.end())))
                 .onMessage(CoordinatorFound.class, call -> onCall(deliveries::onCoordinatorFound))
                 .onMessage(Drop.class, this::onDrop)
                 .onMessage(GetStatus.class, this::onGetStatus)

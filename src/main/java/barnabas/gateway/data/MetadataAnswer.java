@@ -5,6 +5,7 @@ import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.AuthorizedOperations;
+import barnabas.gateway.Referral;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
@@ -28,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 /** Builds the parts of a Metadata response. Thread-safe. */
 public final class MetadataAnswer {
     private static final int NONE = -1;
-    private static final String JAVA = "apache-kafka-java";
 
     /** Long enough for a client's back-off of 100 ms, and for a new connection to another broker. */
     private static final int REFERRAL_THROTTLE_MS = 500;
 
     /** Programs with librdkafka can give it any software name (KIP-511) but an empty one. So these are the others. */
-    private static final Set<String> NOT_LIBRDKAFKA = Set.of("", JAVA, "barnabas-client", "kgo", "sarama");
+    private static final Set<String> NOT_LIBRDKAFKA =
+            Set.of("", ApiRequest.JAVA_CLIENTS, ApiRequest.STREAMS_CLIENT, "kgo", "sarama");
 
     private final Leaders leaders;
 
@@ -89,9 +90,9 @@ public final class MetadataAnswer {
 
     /**
      * Rule C7: adds the addresses of replicas that may have elected a leader of which this broker cannot know. Returns
-     * whether the client should ask another broker.
+     * why the client should ask another broker, or null.
      */
-    boolean referToOthers(MetadataResponseData response, MetadataImage image, String listener) {
+    @Nullable Referral referToOthers(MetadataResponseData response, MetadataImage image, String listener) {
         boolean lacksLeader = false;
         Set<Integer> outOfReach = new TreeSet<>();
         for (MetadataResponseTopic topic : response.topics()) {
@@ -108,7 +109,10 @@ public final class MetadataAnswer {
                 addBroker(response, broker, listener);
             }
         }
-        return !outOfReach.isEmpty() || (lacksLeader && statuses(image).mayBeCutOff());
+        if (lacksLeader && statuses(image).mayBeCutOff()) {
+            return Referral.NO_MAJORITY;
+        }
+        return outOfReach.isEmpty() ? null : Referral.REPLICAS_OUT_OF_REACH;
     }
 
     /**
@@ -120,7 +124,11 @@ public final class MetadataAnswer {
         boolean namesLeader = response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(partition -> partition.leaderId() != NONE);
-        return software.equals(JAVA) && !namesLeader && statuses(image).mayBeCutOff() ? REFERRAL_THROTTLE_MS : 0;
+        return software.equals(ApiRequest.JAVA_CLIENTS)
+                        && !namesLeader
+                        && statuses(image).mayBeCutOff()
+                ? REFERRAL_THROTTLE_MS
+                : 0;
     }
 
     /** Whether a majority of the replicas is out of reach, but not all: the former leader may be on this side. */

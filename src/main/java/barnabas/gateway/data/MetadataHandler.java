@@ -7,6 +7,7 @@ import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.ChangeQuota;
 import barnabas.gateway.LeaderWaits;
+import barnabas.gateway.Referral;
 import barnabas.gateway.Reply;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.MetadataImage;
@@ -117,9 +118,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             Supplier<MetadataResponseData> builder) {
         Supplier<MetadataResponseData> response = () -> {
             MetadataResponseData built = builder.get();
-            if (answer.referToOthers(built, metadata.image(), request.listener())) {
-                // Rule C7: Java's clients ask another broker only when they have no connection to this one.
-                reply.closeWhenAnswered("this broker sees no majority, and another one may know the leaders");
+            Referral referral = answer.referToOthers(built, metadata.image(), request.listener());
+            if (referral != null) {
+                reply.refer(referral);
                 built.setThrottleTimeMs(answer.referralThrottleMs(built, metadata.image(), request.software()));
             }
             return built;

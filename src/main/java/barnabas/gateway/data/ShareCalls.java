@@ -82,7 +82,7 @@ public final class ShareCalls {
                 topic -> may.areUnlimited() || mayRead(api, may, topic));
         long ticket = queues.handle(group, share, new Encoding<>(reply, encode));
         if (call.epoch() == ShareRequest.OPENS) {
-            reply.onClose(() -> queues.disconnected(connection));
+            reply.holdShareSession(end -> queues.disconnected(connection, end));
         }
         if (call.fetch() != null) {
             reply.onNext(() -> queues.stopWaiting(group, ticket));

@@ -7,6 +7,7 @@ import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Features;
+import barnabas.gateway.Referral;
 import barnabas.gateway.Reply;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
@@ -64,8 +65,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         boolean lacksOne = found.stream().anyMatch(one -> one.errorCode() == Errors.COORDINATOR_NOT_AVAILABLE.code());
         if (lacksOne
                 && new PartitionStatuses(context.leaders(), context.metadata().image()).mayBeCutOff()) {
-            // Rule C7.
-            reply.closeWhenAnswered("this broker sees no majority, and another one may know the coordinator");
+            reply.refer(Referral.NO_MAJORITY);
         }
         reply.send(response);
     }

@@ -130,6 +130,11 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
         if (topic == null) {
             return CompletableFuture.completedFuture(Refusal.unknownTopic(name).response());
         }
+        if (Topic.isInternal(name)) {
+            return Json.refuse(
+                    StatusCodes.BAD_REQUEST,
+                    name + " is an internal topic. Without it, coordinators would lose all that they have stored.");
+        }
         return controller
                 .ask(api -> api.deleteTopics(List.of(topic.id()), TIMEOUT))
                 .thenApply(outcome -> done(outcome, new TopicViews.Deleted(name)));

@@ -10,6 +10,7 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.CheckedCodecs;
+import barnabas.gateway.Referral;
 import barnabas.gateway.Reply;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
@@ -17,6 +18,7 @@ import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
 import barnabas.partition.MemoryReplica;
+import barnabas.queue.SessionEnd;
 import barnabas.quota.Usage;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -219,7 +222,7 @@ final class FetchFixture {
         }
 
         @Override
-        public void onClose(Runnable closed) {}
+        public void holdShareSession(Consumer<SessionEnd> end) {}
 
         @Override
         public int recordBytesAvailable() {
@@ -242,7 +245,7 @@ final class FetchFixture {
         }
 
         @Override
-        public void closeWhenAnswered(String reason) {
+        public void refer(Referral referral) {
             throw new UnsupportedOperationException();
         }
 

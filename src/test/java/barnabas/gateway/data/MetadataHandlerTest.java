@@ -9,6 +9,7 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.CheckedCodecs;
 import barnabas.gateway.LeaderWaits;
+import barnabas.gateway.Referral;
 import barnabas.gateway.Reply;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
@@ -18,6 +19,7 @@ import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import barnabas.queue.SessionEnd;
 import barnabas.quota.Usage;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -52,7 +55,7 @@ class MetadataHandlerTest {
             .replay(new TopicCreated(ORDERS, "orders", List.of(new PartitionImage(0, List.of(ONE))), Map.of()));
     private long waitedNanos;
     private String software = "apache-kafka-java";
-    private boolean isClosed;
+    private final List<Referral> referrals = new ArrayList<>();
     private int throttleMs;
 
     /**
@@ -174,19 +177,19 @@ class MetadataHandlerTest {
 
     /** Java's clients ask for metadata only where they have a connection. */
     @Test
-    void aBrokerThatIsCutOffAnswersAndThenClosesTheConnectionIfItLacksALeader() {
+    void aBrokerThatIsCutOffAnswersAndRefersTheClientIfItLacksALeader() {
         publishThreeBrokers();
         leaders.offline(2);
         ask();
-        assertThat(isClosed).as("with a majority").isFalse();
+        assertThat(referrals).as("with a majority").isEmpty();
         leaders.offline(3);
         ask(List.of());
-        assertThat(isClosed).as("if no leader is asked for").isFalse();
+        assertThat(referrals).as("if no leader is asked for").isEmpty();
 
         ask();
 
         assertThat(answered).containsExactly(-1, -1);
-        assertThat(isClosed).isTrue();
+        assertThat(referrals).containsExactly(Referral.NO_MAJORITY);
     }
 
     /** Java's consumer would reconnect for its next fetch, and then ask here again. */
@@ -228,12 +231,12 @@ class MetadataHandlerTest {
         leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 1, 1);
         ask();
         assertThat(answered).containsExactly(1);
-        assertThat(isClosed).isFalse();
+        assertThat(referrals).isEmpty();
     }
 
     /** Brokers 1, 4 and 5 are a majority of the cluster, but not of the partition. */
     @Test
-    void aBrokerThatIsCutOffFromMostReplicasNamesThemAndClosesTheConnection() {
+    void aBrokerThatIsCutOffFromMostReplicasNamesThemAndRefersTheClient() {
         MetadataImage five = image;
         for (int broker = 2; broker <= 5; broker++) {
             five = five.replay(new BrokerRegistered(new BrokerId(broker), 1, Uuid.ZERO_UUID, "h", 9092, null));
@@ -246,7 +249,7 @@ class MetadataHandlerTest {
         ask(List.of(new MetadataRequestTopic().setName("bills")));
 
         assertThat(brokers).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
-        assertThat(isClosed).isTrue();
+        assertThat(referrals).containsExactly(Referral.REPLICAS_OUT_OF_REACH);
         assertThat(throttleMs)
                 .as("the broker may lead other topics of the client")
                 .isZero();
@@ -419,8 +422,8 @@ class MetadataHandlerTest {
         public void refuse(MetadataResponseData response, String reason) {}
 
         @Override
-        public void closeWhenAnswered(String reason) {
-            isClosed = true;
+        public void refer(Referral referral) {
+            referrals.add(referral);
         }
 
         @Override
@@ -438,7 +441,7 @@ class MetadataHandlerTest {
         public void onNext(Runnable answer) {}
 
         @Override
-        public void onClose(Runnable closed) {}
+        public void holdShareSession(Consumer<SessionEnd> end) {}
 
         @Override
         public int recordBytesAvailable() {

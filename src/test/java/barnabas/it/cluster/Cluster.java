@@ -104,7 +104,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Apache Kafka nodes with direct connections, not started yet. */
-    static Cluster kafka(int count, Map<String, String> settings) throws Exception {
+    public static Cluster kafka(int count, Map<String, String> settings) throws Exception {
         return kafka(count, "-Xms384m " + SMALL, settings);
     }
 
@@ -139,7 +139,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Starts the brokers that do not run, at the same time. */
-    void startStopped() throws IOException {
+    public void startStopped() throws IOException {
         List<Node> stopped = nodes.stream().filter(node -> !node.isAlive()).toList();
         for (Node node : stopped) {
             node.launch();
@@ -254,7 +254,7 @@ public final class Cluster implements AutoCloseable {
         configure(new ConfigResource(ConfigResource.Type.GROUP, group), settings);
     }
 
-    void configureAllBrokers(Map<String, String> settings) throws Exception {
+    public void configureAllBrokers(Map<String, String> settings) throws Exception {
         configure(new ConfigResource(ConfigResource.Type.BROKER, ""), settings);
     }
 

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /** A process of an installed program. Its output goes to a file, which {@link #output} returns. */
-final class Program implements AutoCloseable {
+public final class Program implements AutoCloseable {
     /** The sources and lists of packages from which the programs are installed. */
-    static final Path SOURCES = Path.of("src/test/ecosystem").toAbsolutePath();
+    public static final Path SOURCES = Path.of("src/test/ecosystem").toAbsolutePath();
 
     /** The exit code of {@code install} for programs that the sources lack. */
     private static final int MISSING = 77;
@@ -44,7 +44,7 @@ final class Program implements AutoCloseable {
      *
      * @param name a folder in {@link #SOURCES}
      */
-    static Path install(String name) throws Exception {
+    public static Path install(String name) throws Exception {
         Path folder = Path.of("target/ecosystem", name).toAbsolutePath();
         Files.createDirectories(folder.getParent());
         Path log = folder.resolveSibling(name + ".log");
@@ -77,7 +77,7 @@ final class Program implements AutoCloseable {
     }
 
     /** Starts a process whose output replaces that file. */
-    static Program start(Path output, Map<String, String> environment, List<String> command) {
+    public static Program start(Path output, Map<String, String> environment, List<String> command) {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         // This has options for the brokers of the tests.
@@ -98,7 +98,7 @@ final class Program implements AutoCloseable {
     }
 
     /** All that the process has written. */
-    List<String> lines() {
+    public List<String> lines() {
         try {
             return new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
                     .lines()
@@ -109,7 +109,7 @@ final class Program implements AutoCloseable {
     }
 
     /** Writes lines to the standard input of the process. */
-    void write(List<String> lines) throws IOException {
+    public void write(List<String> lines) throws IOException {
         OutputStream input = process.getOutputStream();
         input.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
         input.flush();
@@ -127,7 +127,7 @@ final class Program implements AutoCloseable {
         return process.exitValue();
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process.isAlive();
     }
 

@@ -24,6 +24,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicChangesTest extends ManagementTestBase {
     private static final Uuid ORDERS = new Uuid(7, 1);
@@ -70,6 +72,21 @@ class TopicChangesTest extends ManagementTestBase {
         assertThat(asked).containsExactly(ORDERS);
         assertThat(node.send(server, "DELETE", "/api/topics/other").statusCode())
                 .isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"__consumer_offsets", "__transaction_state"})
+    void anInternalTopicIsNotDeleted(String name) {
+        node.metadata.publish(node.metadata
+                .image()
+                .replay(new TopicCreated(
+                        new Uuid(7, 2), name, List.of(new PartitionImage(0, List.of(new BrokerId(1)))), Map.of())));
+
+        var refused = node.send(server, "DELETE", "/api/topics/" + name);
+
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(refused.body()).contains(name + " is an internal topic");
+        assertThat(asked).isEmpty();
     }
 
     @Test

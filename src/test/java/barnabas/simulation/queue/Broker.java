@@ -16,6 +16,7 @@ import barnabas.queue.QueueStatus;
 import barnabas.queue.QueueStep;
 import barnabas.queue.Read;
 import barnabas.queue.Scan;
+import barnabas.queue.SessionEnd;
 import barnabas.queue.SharePartitionRef;
 import barnabas.queue.ShareRequest;
 import barnabas.queue.ShareResponse;
@@ -172,7 +173,7 @@ final class Broker implements QueueHost {
     void disconnected(long connection) {
         run(() -> {
             model.requests.disconnected(connection);
-            deliveries.onDisconnected(connection);
+            deliveries.onDisconnected(connection, SessionEnd.BY_MEMBER);
         });
     }
 

@@ -1,0 +1,12 @@
+package barnabas.it.clients;
+
+import barnabas.it.cluster.Cluster;
+import org.junit.jupiter.api.Tag;
+
+@Tag("cluster")
+class OtherClientsIT extends OtherClientsContract {
+    @Override
+    Cluster newCluster() {
+        return Cluster.barnabas("topics.auto-create = false", "log.retention-check-interval = 500ms");
+    }
+}

@@ -1,0 +1,24 @@
+package barnabas.it.clients;
+
+import java.time.Duration;
+
+/** What happens between the first records of a client and its further ones, or while it sends those. */
+enum Situation {
+    /** The producers pause for longer than {@code producer.id.expiration.ms}. */
+    FORGOTTEN_PRODUCER,
+    /** Brokers forget a producer at each check if its records seem old enough. */
+    OLD_TIMESTAMPS,
+    TOPIC_CREATED_AGAIN,
+    ADDED_PARTITIONS,
+    HAND_OVER,
+    KILLED_LEADER;
+
+    long recordAgeMs() {
+        return this == OLD_TIMESTAMPS ? Duration.ofDays(2).toMillis() : 0;
+    }
+
+    /** By default, most clients would notice new partitions after five minutes. */
+    long metadataAgeMs() {
+        return this == ADDED_PARTITIONS ? 1000 : 0;
+    }
+}

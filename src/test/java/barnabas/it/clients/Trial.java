@@ -1,0 +1,160 @@
+package barnabas.it.clients;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import barnabas.it.cluster.Cluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** The clients of all libraries in one situation. They send their first records, and then their further ones. */
+final class Trial implements AutoCloseable {
+    static final String CONSUMER = "consumer";
+
+    private static final int FIRST_RECORDS = 40;
+    private static final int ALL_RECORDS = 240;
+
+    /** Apache Kafka needs ten seconds to replace a leader. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** @param role the name of a producer, or {@link #CONSUMER} */
+    record Result(ContractClient client, String role, Set<Finding> findings) {}
+
+    private final Cluster cluster;
+    private final Situation situation;
+    private final boolean judgesAll;
+    private final List<ContractClient> clients = new ArrayList<>();
+
+    /** The records with lower numbers were deleted with their topic. */
+    private int firstKept;
+
+    /** @param judgesAll whether to wait also for the cases that fail on Apache Kafka */
+    Trial(Cluster cluster, Situation situation, boolean judgesAll) {
+        this.cluster = cluster;
+        this.situation = situation;
+        this.judgesAll = judgesAll;
+    }
+
+    void start(Library library, String topic, Path folder) throws Exception {
+        clients.add(ContractClient.start(library, situation, cluster.bootstrap(), topic, folder));
+    }
+
+    /** Returns when they are written, and each consumer is at work. */
+    void sendFirstRecords() throws IOException, InterruptedException {
+        for (ContractClient client : clients) {
+            client.send(0, FIRST_RECORDS);
+        }
+        waitUntil(() -> clients.stream()
+                .allMatch(client -> haveResults(client, ContractClient.PRODUCERS, FIRST_RECORDS)
+                        && !client.reported("read").isEmpty()));
+    }
+
+    /**
+     * Brings the consumers to offsets that a new topic of the same name does not reach. Otherwise they could not notice
+     * that it is another topic, and would skip its first records.
+     */
+    void advanceConsumers(int partitions) throws InterruptedException {
+        int perPartition = ContractClient.PRODUCERS.size() * ALL_RECORDS;
+        clients.forEach(client -> cluster.clients().fill(client.topic(), partitions, perPartition));
+        String last = "read m" + (perPartition - 1);
+        waitUntil(() -> clients.stream()
+                .allMatch(client -> Collections.frequency(client.program().lines(), last) >= partitions));
+    }
+
+    void forgetFirstRecords() {
+        firstKept = FIRST_RECORDS;
+    }
+
+    /** Returns when the first client is under way. */
+    void beginFurtherRecords() throws IOException, InterruptedException {
+        for (ContractClient client : clients) {
+            client.send(FIRST_RECORDS, ALL_RECORDS);
+        }
+        waitUntil(() ->
+                clients.stream().anyMatch(client -> haveResults(client, ContractClient.PRODUCERS, FIRST_RECORDS + 10)));
+    }
+
+    /** Waits for the end of the cases that are judged, and compares what the clients report with the topics. */
+    List<Result> results() throws InterruptedException {
+        waitUntil(() -> clients.stream().allMatch(client -> haveResults(client, judgedProducers(client), ALL_RECORDS)));
+        List<Result> results = new ArrayList<>();
+        Map<ContractClient, List<String>> stored = new LinkedHashMap<>();
+        for (ContractClient client : clients) {
+            // BEFORE the topic is read, because a record that is acknowledged later would seem lost.
+            Set<String> acked = client.reported("acked");
+            Set<String> failed = client.reported("failed");
+            Collection<List<String>> partitions = read(client.topic());
+            for (String producer : judgedProducers(client)) {
+                List<String> sent = values(producer, firstKept, ALL_RECORDS);
+                results.add(new Result(client, producer, Finding.ofProducer(sent, acked, failed, partitions)));
+            }
+            if (isJudged(client, CONSUMER)) {
+                stored.put(client, partitions.stream().flatMap(List::stream).toList());
+            }
+        }
+        waitUntil(() -> stored.entrySet().stream().allMatch(Trial::hasReadAll));
+        stored.entrySet()
+                .forEach(each -> results.add(
+                        new Result(each.getKey(), CONSUMER, hasReadAll(each) ? Set.of() : Set.of(Finding.STALLED))));
+        return results;
+    }
+
+    private static boolean hasReadAll(Map.Entry<ContractClient, List<String>> stored) {
+        return stored.getKey().reported("read").containsAll(stored.getValue());
+    }
+
+    private boolean isJudged(ContractClient client, String role) {
+        return judgesAll || !ClientFaults.failsOnKafka(client.library(), situation, role);
+    }
+
+    private List<String> judgedProducers(ContractClient client) {
+        return ContractClient.PRODUCERS.stream()
+                .filter(producer -> isJudged(client, producer))
+                .toList();
+    }
+
+    private static boolean haveResults(ContractClient client, List<String> producers, int below) {
+        Set<String> answered = new HashSet<>(client.reported("acked"));
+        answered.addAll(client.reported("failed"));
+        return producers.stream().allMatch(producer -> answered.containsAll(values(producer, 0, below)));
+    }
+
+    private static List<String> values(String producer, int from, int to) {
+        return IntStream.range(from, to)
+                .mapToObj(number -> producer + ":" + number)
+                .toList();
+    }
+
+    private Collection<List<String>> read(String topic) {
+        return cluster.clients().readAll(topic).values().stream()
+                .map(records -> records.stream()
+                        .map(record -> new String(record.value(), UTF_8))
+                        .toList())
+                .toList();
+    }
+
+    /** The end of the time is no failure here. It leads to the finding {@link Finding#STALLED} for those who are late. */
+    private static void waitUntil(BooleanSupplier isDone) throws InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!isDone.getAsBoolean() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(100);
+        }
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        for (ContractClient client : clients) {
+            client.close();
+        }
+    }
+}
