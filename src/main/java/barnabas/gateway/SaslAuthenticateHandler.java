@@ -58,7 +58,8 @@ final class SaslAuthenticateHandler implements ApiHandler<SaslAuthenticateReques
         try {
             LoginTasks.POOL.execute(task);
         } catch (RejectedExecutionException full) {
-            refuse(reply, Errors.SASL_AUTHENTICATION_FAILED, "too many clients authenticate at the same time");
+            // The password may be right, and a refusal would make the client give up.
+            reply.disconnect("too many clients authenticate at the same time");
         }
     }
 

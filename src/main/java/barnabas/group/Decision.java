@@ -124,14 +124,12 @@ final class Decision {
         return true;
     }
 
-    /**
-     * The consumer group has no members any more, so it becomes a classic group. The member that wants to join with the
-     * classic protocol finds it with its next attempt.
-     */
+    /** The consumer group has no members any more, so it becomes a classic group. The request waits for that. */
     private void becomeClassic(ConsumerGroup consumer, GroupRequest.Join join) {
         ConsumerDraft draft = consumer.draft(topics, nowMs);
         Conversion.toClassic(draft, Set.of());
-        group.write(draft, "", "", new Answer(caller.ticket(), join.refused(Errors.REBALANCE_IN_PROGRESS)), out);
+        group.write(draft, "", "", null, out);
+        group.waiting.addFirst(new Group.Waiting(caller, join));
     }
 
     private Message describe() {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,6 +199,18 @@ final class Group {
         classic.startSessions(nowMs);
         if (!classic.members.isEmpty()) {
             classic.rebalance(nextCause, nextCausedBy, nowMs, out);
+        }
+    }
+
+    /** A conversion to a classic group was not written. The JoinGroup that waits for it would begin it again and again. */
+    void refuseConvertingJoin(Errors error, StepBuilder out) {
+        Waiting first = waiting.peek();
+        if (consumer != null
+                && consumer.isEmpty()
+                && first != null
+                && first.request() instanceof GroupRequest.Join join) {
+            waiting.remove();
+            out.answer(first.caller().ticket(), join.refused(error));
         }
     }
 

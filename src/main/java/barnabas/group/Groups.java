@@ -369,6 +369,7 @@ public final class Groups {
         for (GroupRecord record : write.records()) {
             if (record instanceof ClassicGroupStored stored && group != null) {
                 group.classic.onWriteFailed(stored, error, nowMs, out);
+                group.refuseConvertingJoin(error, out);
             }
         }
         if (group != null && group.consumer != null) {

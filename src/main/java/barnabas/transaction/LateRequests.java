@@ -20,8 +20,7 @@ final class LateRequests {
             return false;
         } else if (isEnd && caller.connection() <= lastConnection) {
             // A new coordinator does not know which of the earlier connections are obsolete. It trusts only the one
-            // over
-            // which the producer's last request has come.
+            // over which the producer's last request has come.
             return caller.connection() != id.connection;
         }
         return caller.connection() < id.connection;

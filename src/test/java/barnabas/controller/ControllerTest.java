@@ -407,6 +407,16 @@ class ControllerTest {
     }
 
     @Test
+    void aBrokerForwardsALimitedNumberOfRequests() {
+        ControllerApi controller = startRegistered();
+        replica.get().follow();
+        IntStream.range(0, RequestForwarder.REQUESTS_MAX).forEach(i -> create(controller, "topic-" + i));
+
+        assertThat(get(create(controller, "tooMuch")).get(0).outcome().error())
+                .isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED);
+    }
+
+    @Test
     void theQueueIsBounded() {
         ControllerApi controller = startRegistered();
         replica.get().mode(MemoryReplica.Mode.HOLD);

@@ -222,4 +222,15 @@ class CoordinatorRuntimeTest {
                 .as("the unknown write was committed")
                 .isEqualTo(2);
     }
+
+    @Test
+    void requestsAreRefusedWhileTooManyWritesWait() {
+        log.mode(MemoryReplica.Mode.HOLD);
+        String large = "x".repeat(200_000);
+        for (int i = 0; i < 2 * WriteQueue.BYTES_MAX / large.length(); i++) {
+            first.send(i + large);
+        }
+
+        assertThat(first.increment("visits").error()).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+    }
 }

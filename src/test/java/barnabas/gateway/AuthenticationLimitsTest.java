@@ -11,6 +11,7 @@ import barnabas.access.KnownUsers;
 import barnabas.access.Users;
 import barnabas.quota.Usage;
 import barnabas.sockets.Channels;
+import barnabas.sockets.LoginTasks;
 import java.io.ByteArrayOutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -171,6 +173,33 @@ class AuthenticationLimitsTest {
             client.send(new byte[] {0, 1, 0, 0, 0, 36});
             assertThat(client.isClosedByBroker()).isTrue();
             assertThat(broker.logLines()).singleElement().asString().contains("request-bytes=65536 limit=32768");
+        }
+    }
+
+    /** After SASL_AUTHENTICATION_FAILED, a client with the right password would give up. */
+    @Test
+    void whenTooManyLoginsWaitTheConnectionIsClosedWithoutAVerdict() throws Exception {
+        CompletableFuture<Void> logins = new CompletableFuture<>();
+        try (TestBroker broker = new TestBroker();
+                RawClient client = new RawClient(protectedPort(broker))) {
+            client.send(handshake());
+            client.receive(1, 1, new SaslHandshakeResponseData());
+            // Idle threads take further tasks from the queue.
+            await("each thread works, and the queue is full").until(() -> {
+                while (LoginTasks.POOL.getQueue().remainingCapacity() > 0
+                        || LoginTasks.POOL.getPoolSize() < LoginTasks.POOL.getMaximumPoolSize()) {
+                    LoginTasks.POOL.execute(logins::join);
+                }
+                return LoginTasks.POOL.getActiveCount() == LoginTasks.POOL.getMaximumPoolSize()
+                        && LoginTasks.POOL.getQueue().remainingCapacity() == 0;
+            });
+
+            client.send(token());
+
+            assertThat(client.isClosedByBroker()).isTrue();
+        } finally {
+            logins.complete(null);
+            await("other tests can log in").until(LoginTasks.POOL.getQueue()::isEmpty);
         }
     }
 }

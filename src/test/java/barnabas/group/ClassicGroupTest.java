@@ -350,4 +350,16 @@ class ClassicGroupTest {
         patient.pass(1);
         assertThat(first.joined().members()).hasSize(2);
     }
+
+    @Test
+    void aJoinThatTheMemberHasSentAgainIsAnsweredAtOnce() {
+        List<String> ids = group.stableGroup(2);
+        Asked former = group.join(ids.get(0));
+
+        Asked repeated = group.join(ids.get(0));
+
+        assertThat(former.error()).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
+        group.join(ids.get(1));
+        assertThat(repeated.error()).isEqualTo(Errors.NONE);
+    }
 }

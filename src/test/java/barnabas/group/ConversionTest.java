@@ -346,10 +346,10 @@ class ConversionTest {
         Consumer one = consumer("one");
         one.heartbeat();
         one.leave();
-        Classic classic = new Classic("");
-        assertThat(classic.join().error()).as("the group is being converted").isEqualTo(Errors.REBALANCE_IN_PROGRESS);
+        Asked first = new Classic("").join();
+        assertThat(first.error()).as("as in any classic group").isEqualTo(Errors.MEMBER_ID_REQUIRED);
         assertThat(type()).isEqualTo("classic");
-        Classic again = new Classic(newId());
+        Classic again = new Classic(first.joined().memberId());
         assertThat(again.join().joined().generationId()).isGreaterThan(1);
     }
 
@@ -382,5 +382,19 @@ class ConversionTest {
         consumer("one").heartbeat();
 
         assertThat(join.error()).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
+    }
+
+    @Test
+    void theJoinThatConvertsAnEmptyGroupIsRefusedIfTheConversionCannotBeWritten() {
+        Consumer one = consumer("one");
+        one.heartbeat();
+        one.leave();
+        group.hold();
+        Asked join = new Classic("").join();
+
+        group.failHeld(Errors.COORDINATOR_NOT_AVAILABLE);
+
+        assertThat(join.error()).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(type()).isEqualTo("consumer");
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.gateway.RawClient;
@@ -28,6 +29,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
@@ -52,6 +54,7 @@ import org.apache.kafka.common.requests.DescribeAclsRequest;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -278,6 +281,28 @@ class HiddenNamesIT {
             assertThat(response(true, api.maxVersion(), request))
                     .as("%s", request)
                     .doesNotContain(MARK);
+        }
+    }
+
+    /** Apache Kafka would delete it. */
+    @Test
+    void deleteOnTheClusterDoesNotDeleteATopicThatTheUserMayNotDescribe() throws Exception {
+        AclBinding deletesAll = allow(ResourceType.CLUSTER, "kafka-cluster", AclOperation.DELETE);
+        try (Admin admin = clients.admin();
+                Admin anna = new Clients("127.0.0.1:" + PORT)
+                        .admin(Map.of(
+                                "security.protocol", "SASL_PLAINTEXT",
+                                "sasl.mechanism", "PLAIN",
+                                "sasl.jaas.config",
+                                        PlainLoginModule.class.getName()
+                                                + " required username=anna password=\"pears pears\";"))) {
+            admin.createAcls(List.of(deletesAll)).all().get();
+            try {
+                assertThatThrownBy(anna.deleteTopics(List.of("d-hidden")).all()::get)
+                        .hasCauseInstanceOf(TopicAuthorizationException.class);
+            } finally {
+                admin.deleteAcls(List.of(deletesAll.toFilter())).all().get();
+            }
         }
     }
 }

@@ -118,6 +118,9 @@ class OAuthIT {
             var nodes = admin.describeCluster().nodes();
             early.awaitLog("could not read the keys of the OAuth provider yet");
             assertThat(early.get("/ready")).contains("Not Healthy");
+            assertThat(nodes.isDone())
+                    .as("a closed connection is no verdict, so the client tries again")
+                    .isFalse();
             provider.busy(false);
             assertThatThrownBy(nodes::get).hasMessageContaining("another audience");
             early.awaitLog("aud=" + SigningKeys.AUDIENCE, "audience=another");

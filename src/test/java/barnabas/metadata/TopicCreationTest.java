@@ -204,4 +204,22 @@ class TopicCreationTest {
     private static NewTopic configured(String key, String value) {
         return new NewTopic("a", 1, 1, Map.of(), Map.of(key, value));
     }
+
+    @Test
+    void aFullClusterGetsNeitherATopicNorFurtherPartitions() {
+        MetadataImage full = Clusters.withTopic(THREE, "large", TopicCreation.PARTITIONS_PER_CLUSTER_MAX, Map.of());
+        var more = new MorePartitions("large", TopicCreation.PARTITIONS_PER_CLUSTER_MAX + 1, List.of());
+
+        Outcome created = Clusters.creation(full)
+                .decide(List.of(NewTopic.withDefaults("orders")), false)
+                .answer()
+                .get(0)
+                .outcome();
+        Outcome added = new PartitionAddition(full, Clusters.placement(1))
+                .decide(List.of(more), false)
+                .answer()
+                .get(0);
+
+        assertThat(List.of(created, added)).extracting(Outcome::error).containsOnly(Errors.POLICY_VIOLATION);
+    }
 }

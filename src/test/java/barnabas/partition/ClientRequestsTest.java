@@ -180,4 +180,18 @@ class ClientRequestsTest {
         assertThat(deletion.join().error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(requests.isEmpty()).isTrue();
     }
+
+    /** Rule A4. */
+    @Test
+    void withAcksOneABatchTimesOutOnASlowDiskAndIsRefusedWithoutALease() {
+        CompletableFuture<ProduceResult> unflushed = await(1, 5);
+        Produce unwritten = produce(1);
+        requests.add(unwritten, 0);
+
+        requests.expire(1_000, 0, false);
+
+        assertThat(unflushed).isCompletedWithValueMatching(result -> result.error() == Errors.REQUEST_TIMED_OUT);
+        assertThat(unwritten.reply())
+                .isCompletedWithValueMatching(result -> result.error() == Errors.NOT_LEADER_OR_FOLLOWER);
+    }
 }

@@ -5,9 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.events.Event;
 import barnabas.events.EventKind;
+import barnabas.records.BatchHeader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -113,5 +117,19 @@ class ContradictedReplicaTest extends ThreeReplicas {
         start(left);
         awaitHighWatermark(replicas.get(leader).snapshot().highWatermark());
         assertThat(segments(left)).isEqualTo(segments(leader));
+    }
+
+    @Test
+    void aContradictedReplicaRefusesBatches() {
+        startLeft();
+        awaitOffline();
+        ByteBuffer batch = Batches.of("refused");
+        CompletableFuture<ProduceResult> reply = new CompletableFuture<>();
+
+        actors.get(left)
+                .tell(new Produce(
+                        batch, BatchHeader.read(batch, 0), (short) -1, 1000, Sender.WithoutTransactions.OTHER, reply));
+
+        assertThat(ReplicaHost.result(reply).error()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
     }
 }

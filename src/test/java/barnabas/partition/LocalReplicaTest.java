@@ -219,6 +219,18 @@ class LocalReplicaTest {
         assertThat(replica.endOfEpoch(-1, EPOCH + 1).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
+    /** Rule T2. */
+    @Test
+    void aLeaderWithoutALeaseNamesItsEarliestOffsetButNotItsLatest() {
+        replica.setLink(
+                new MemoryLinks().of(host.shared.brokerId()).join(ORDERS.topicIdPartition(), new LinkMember(actor)));
+
+        assertThat(replica.listOffset(-1, -1).toCompletableFuture().join().error())
+                .isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
+        assertThat(replica.listOffset(-2, -1).toCompletableFuture().join().error())
+                .isEqualTo(Errors.NONE);
+    }
+
     @Test
     void readersAreWokenOnceWhenTheHighWatermarkMoves() {
         AtomicInteger woken = new AtomicInteger();

@@ -40,6 +40,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -445,5 +446,16 @@ class RemoteReadTest {
         keepOnlyTheTail();
         await("nothing waits").until(() -> tiered.remoteStatus().lagBytes() == 0);
         assertThat(read(tiered, 0, READ_UNCOMMITTED)).first().asString().startsWith("0 ");
+    }
+
+    /** Rule U23. It waits for ten seconds. */
+    @Test
+    @Tag("cluster")
+    @Tag("side-by-side")
+    void aSearchByTimeFailsIfTheStoreStaysAway() throws IOException {
+        keepOnlyTheTail();
+        Files.move(store, dir.resolve("unmounted"));
+
+        assertThat(listOffset(tiered, 0).error()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
     }
 }

@@ -396,4 +396,16 @@ class DeliveriesTest {
                 .containsExactly(List.of(0L), List.of(1L, 2L, 3L));
         assertThat(queue.stored.unfinished()).isZero();
     }
+
+    /** Rule Q13. */
+    @Test
+    void aFetchIsRefusedIfNoLeaseComesInTime() {
+        queue.append(1);
+        queue.hasLease = false;
+        long ticket = queue.beginFetch("a", 1);
+
+        queue.pass(60_000);
+
+        assertThat(queue.partition(ticket).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
 }

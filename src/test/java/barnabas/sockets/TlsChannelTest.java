@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -221,5 +223,16 @@ class TlsChannelTest {
                 })
                 .isInstanceOf(SSLException.class)
                 .hasMessageContaining("without data");
+    }
+
+    @Test
+    void aHandshakeEndsIfTooManyOthersWait() throws IOException {
+        connect("TLSv1.3");
+        Executor full = task -> {
+            throw new RejectedExecutionException();
+        };
+        server = new TlsChannel(channels[0], serverEngine, full, () -> {}, failure -> {});
+
+        assertThatThrownBy(() -> send(client, server, 1)).hasMessageContaining("too many clients connect");
     }
 }

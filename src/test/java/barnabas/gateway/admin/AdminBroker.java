@@ -192,6 +192,10 @@ public final class AdminBroker implements AutoCloseable {
         }));
     }
 
+    MemoryReplica replica(PartitionId partition) {
+        return (MemoryReplica) replicas.find(partition);
+    }
+
     int port() {
         return gateway.address().getPort();
     }

@@ -17,7 +17,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.EligibleLeadersNotAvailableException;
 import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
+import org.apache.kafka.common.errors.ReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -128,5 +130,15 @@ class ElectLeadersTest {
 
     private static <A> A get(KafkaFuture<A> answer) throws Exception {
         return answer.get(20, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void aLeaderThatCannotHandOverSaysWhy() throws Exception {
+        TopicPartition partition = create("busy", 8, 7);
+        broker.leaders().leads(id(partition), 7, 4, 7, 8);
+        broker.replica(id(partition)).onTransfer(to -> Errors.REASSIGNMENT_IN_PROGRESS);
+
+        assertThat(elect(ElectionType.PREFERRED, partition).get(partition))
+                .containsInstanceOf(ReassignmentInProgressException.class);
     }
 }

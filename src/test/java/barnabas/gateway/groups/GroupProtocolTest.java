@@ -333,5 +333,10 @@ class GroupProtocolTest {
                 new FindCoordinatorResponseData());
         assertThat(transactional.coordinators().get(0).errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());
         assertThat(transactional.coordinators().get(0).errorMessage()).startsWith("Transactions need feature level 2.");
+        var share = ask(
+                6,
+                new FindCoordinatorRequestData().setKeyType((byte) 2).setCoordinatorKeys(List.of("g:t:0")),
+                new FindCoordinatorResponseData());
+        assertThat(share.coordinators().get(0).errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());
     }
 }

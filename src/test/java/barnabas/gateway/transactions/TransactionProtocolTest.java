@@ -7,10 +7,12 @@ import static org.apache.kafka.common.protocol.Errors.NONE;
 import static org.apache.kafka.common.protocol.Errors.PRODUCER_FENCED;
 import static org.apache.kafka.common.protocol.Errors.TRANSACTION_ABORTABLE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.gateway.transactions.RunningBroker.Topic;
 import barnabas.gateway.transactions.TransactionalClient.Answer;
 import barnabas.gateway.transactions.TransactionalClient.Identity;
+import java.io.EOFException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -215,5 +217,17 @@ class TransactionProtocolTest {
         assertThat(client.commitOffset(3, first, GROUP, topic, 1)).isEqualTo(INVALID_TXN_STATE);
         assertThat(client.commitOffset(4, first, GROUP, topic, 1)).isEqualTo(TRANSACTION_ABORTABLE);
         assertThat(client.commitOffset(5, first, GROUP, topic, 1)).isEqualTo(NONE);
+    }
+
+    /** Rule X16. */
+    @Test
+    void anOlderConnectionThatEndsAV1TransactionIsClosedAndTheTransactionStaysOpen() {
+        try (TransactionalClient newer = broker.connect(id)) {
+            assertThat(newer.addPartition(3, first, topic)).isEqualTo(NONE);
+
+            assertThatThrownBy(() -> client.end(V1, first, COMMIT)).hasCauseInstanceOf(EOFException.class);
+
+            assertThat(newer.end(V1, first, ABORT)).isEqualTo(only(NONE));
+        }
     }
 }

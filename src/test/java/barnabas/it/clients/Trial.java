@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The clients of all libraries in one situation. They send their first records, and then their further ones. */
@@ -27,22 +29,25 @@ final class Trial implements AutoCloseable {
     /** Apache Kafka needs ten seconds to replace a leader. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /** For the cases that fail on Apache Kafka, after all others have ended. Some of them never end. */
+    private static final Duration FURTHER_PATIENCE = Duration.ofSeconds(6);
+
     /** @param role the name of a producer, or {@link #CONSUMER} */
     record Result(ContractClient client, String role, Set<Finding> findings) {}
 
     private final Cluster cluster;
     private final Situation situation;
-    private final boolean judgesAll;
+    private final boolean reportsAll;
     private final List<ContractClient> clients = new ArrayList<>();
 
     /** The records with lower numbers were deleted with their topic. */
     private int firstKept;
 
-    /** @param judgesAll whether to wait also for the cases that fail on Apache Kafka */
-    Trial(Cluster cluster, Situation situation, boolean judgesAll) {
+    /** @param reportsAll whether to wait also for the cases that fail on Apache Kafka */
+    Trial(Cluster cluster, Situation situation, boolean reportsAll) {
         this.cluster = cluster;
         this.situation = situation;
-        this.judgesAll = judgesAll;
+        this.reportsAll = reportsAll;
     }
 
     void start(Library library, String topic, Path folder) throws Exception {
@@ -54,7 +59,7 @@ final class Trial implements AutoCloseable {
         for (ContractClient client : clients) {
             client.send(0, FIRST_RECORDS);
         }
-        waitUntil(() -> clients.stream()
+        waitUntil(PATIENCE, () -> clients.stream()
                 .allMatch(client -> haveResults(client, ContractClient.PRODUCERS, FIRST_RECORDS)
                         && !client.reported("read").isEmpty()));
     }
@@ -67,7 +72,7 @@ final class Trial implements AutoCloseable {
         int perPartition = ContractClient.PRODUCERS.size() * ALL_RECORDS;
         clients.forEach(client -> cluster.clients().fill(client.topic(), partitions, perPartition));
         String last = "read m" + (perPartition - 1);
-        waitUntil(() -> clients.stream()
+        waitUntil(PATIENCE, () -> clients.stream()
                 .allMatch(client -> Collections.frequency(client.program().lines(), last) >= partitions));
     }
 
@@ -80,47 +85,44 @@ final class Trial implements AutoCloseable {
         for (ContractClient client : clients) {
             client.send(FIRST_RECORDS, ALL_RECORDS);
         }
-        waitUntil(() ->
-                clients.stream().anyMatch(client -> haveResults(client, ContractClient.PRODUCERS, FIRST_RECORDS + 10)));
+        waitUntil(PATIENCE, () -> clients.stream()
+                .anyMatch(client -> haveResults(client, ContractClient.PRODUCERS, FIRST_RECORDS + 10)));
     }
 
-    /** Waits for the end of the cases that are judged, and compares what the clients report with the topics. */
+    /** Waits for the end of the cases, and compares what the clients report with the topics. */
     List<Result> results() throws InterruptedException {
-        waitUntil(() -> clients.stream().allMatch(client -> haveResults(client, judgedProducers(client), ALL_RECORDS)));
+        waitFor(ContractClient.PRODUCERS, (client, producer) -> haveResults(client, List.of(producer), ALL_RECORDS));
         List<Result> results = new ArrayList<>();
-        Map<ContractClient, List<String>> stored = new LinkedHashMap<>();
+        Map<ContractClient, List<String>> stored = new HashMap<>();
         for (ContractClient client : clients) {
             // BEFORE the topic is read, because a record that is acknowledged later would seem lost.
             Set<String> acked = client.reported("acked");
             Set<String> failed = client.reported("failed");
             Collection<List<String>> partitions = read(client.topic());
-            for (String producer : judgedProducers(client)) {
+            for (String producer : ContractClient.PRODUCERS) {
                 List<String> sent = values(producer, firstKept, ALL_RECORDS);
                 results.add(new Result(client, producer, Finding.ofProducer(sent, acked, failed, partitions)));
             }
-            if (isJudged(client, CONSUMER)) {
-                stored.put(client, partitions.stream().flatMap(List::stream).toList());
-            }
+            stored.put(client, partitions.stream().flatMap(List::stream).toList());
         }
-        waitUntil(() -> stored.entrySet().stream().allMatch(Trial::hasReadAll));
-        stored.entrySet()
-                .forEach(each -> results.add(
-                        new Result(each.getKey(), CONSUMER, hasReadAll(each) ? Set.of() : Set.of(Finding.STALLED))));
+        Predicate<ContractClient> hasReadAll = client -> client.reported("read").containsAll(stored.get(client));
+        waitFor(List.of(CONSUMER), (client, consumer) -> hasReadAll.test(client));
+        clients.forEach(client -> results.add(
+                new Result(client, CONSUMER, hasReadAll.test(client) ? Set.of() : Set.of(Finding.STALLED))));
         return results;
     }
 
-    private static boolean hasReadAll(Map.Entry<ContractClient, List<String>> stored) {
-        return stored.getKey().reported("read").containsAll(stored.getValue());
+    private void waitFor(List<String> roles, BiPredicate<ContractClient, String> isDone) throws InterruptedException {
+        BiPredicate<ContractClient, String> isExcused =
+                (client, role) -> ClientFaults.failsOnKafka(client.library(), situation, role);
+        waitUntil(PATIENCE, () -> holdsForAll(roles, isExcused.or(isDone)));
+        if (reportsAll) {
+            waitUntil(FURTHER_PATIENCE, () -> holdsForAll(roles, isDone));
+        }
     }
 
-    private boolean isJudged(ContractClient client, String role) {
-        return judgesAll || !ClientFaults.failsOnKafka(client.library(), situation, role);
-    }
-
-    private List<String> judgedProducers(ContractClient client) {
-        return ContractClient.PRODUCERS.stream()
-                .filter(producer -> isJudged(client, producer))
-                .toList();
+    private boolean holdsForAll(List<String> roles, BiPredicate<ContractClient, String> condition) {
+        return clients.stream().allMatch(client -> roles.stream().allMatch(role -> condition.test(client, role)));
     }
 
     private static boolean haveResults(ContractClient client, List<String> producers, int below) {
@@ -144,8 +146,8 @@ final class Trial implements AutoCloseable {
     }
 
     /** The end of the time is no failure here. It leads to the finding {@link Finding#STALLED} for those who are late. */
-    private static void waitUntil(BooleanSupplier isDone) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+    private static void waitUntil(Duration patience, BooleanSupplier isDone) throws InterruptedException {
+        long deadline = System.nanoTime() + patience.toNanos();
         while (!isDone.getAsBoolean() && System.nanoTime() - deadline < 0) {
             Thread.sleep(100);
         }

@@ -27,18 +27,16 @@ class LostPartitionIT {
     @Test
     void aWorkerRunsEachJobOfTheHealthyPartitionOnce() throws Exception {
         // Brokers that join later have neither a vote nor replicas of internal topics.
-        try (Cluster cluster = Cluster.barnabas(1, "balance.mode = off").start()) {
+        try (Cluster cluster = Cluster.barnabas().start()) {
             List<Node> doomed = List.of(cluster.addBroker(), cluster.addBroker());
             cluster.configureGroup("workers", Map.of("share.auto.offset.reset", "earliest"));
             cluster.startStopped();
-            await("the topic is created")
-                    .ignoreExceptions()
-                    .until(() -> cluster.admin()
-                                    .createTopics(
-                                            List.of(new NewTopic(QUEUE, Map.of(0, List.of(1), 1, List.of(1, 2, 3)))))
-                                    .numPartitions(QUEUE)
-                                    .get(10, TimeUnit.SECONDS)
-                            == 2);
+            Map<Integer, List<Integer>> replicas = Map.of(0, List.of(3, 1, 2), 1, List.of(3, 4, 5));
+            cluster.admin()
+                    .createTopics(List.of(new NewTopic(QUEUE, replicas)))
+                    .all()
+                    .get(30, TimeUnit.SECONDS);
+            cluster.awaitInSync(QUEUE, Duration.ofMinutes(1));
             for (Node node : doomed) {
                 node.kill();
             }
@@ -46,7 +44,7 @@ class LostPartitionIT {
             List<String> deliveries = work(cluster);
 
             assertThat(deliveries).containsExactly("0/1", "1/1", "2/1", "3/1", "4/1", "5/1");
-            assertThat(cluster.node(1).log()).doesNotContain("sees no majority");
+            assertThat(cluster.logs(Integer.MAX_VALUE)).doesNotContain("sees no majority");
         }
     }
 

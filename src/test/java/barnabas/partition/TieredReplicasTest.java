@@ -21,12 +21,13 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Rules U32 and U34: tiering is switched off and on again, and the log is compacted in between. */
-class SwitchOffTest extends ThreeReplicas {
+/** A tiered partition with three replicas. Tiering is switched off and on, and the log compacted (rules U32, U34). */
+class TieredReplicasTest extends ThreeReplicas {
     private static final String SECRET = "secret";
 
     private Path store;
@@ -181,5 +182,26 @@ class SwitchOffTest extends ThreeReplicas {
         await().ignoreExceptions()
                 .untilAsserted(
                         () -> assertThat(restoredValues()).contains("harmless").doesNotContain(SECRET));
+    }
+
+    /** Rule U10. */
+    @Test
+    void aFollowerRefersClientsToTheLeaderForRecordsThatOnlyTheStoreHas() throws IOException {
+        for (ReplicaHost host : hosts) {
+            Path mark = store.resolve("cluster/brokers/" + host.shared.brokerId());
+            Files.createDirectories(mark.getParent());
+            Files.write(mark, new byte[0]);
+        }
+        configure(leader, ReplicaHost.withRetention(-1, new TopicSettings.Tiering(Mode.COPYING, 1, -1)));
+        Replica follower = replicas.get(followers(leader).get(0));
+
+        await("the local start has moved").until(() -> {
+            actors.get(leader).tell(new ReplicaCommand.ApplyRetention(true));
+            return follower.isOnlyInStore(0);
+        });
+
+        assertThat(follower.fetchToSend(0, -1, 1000, true, IsolationLevel.READ_UNCOMMITTED)
+                        .error())
+                .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 }
