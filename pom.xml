@@ -61,6 +61,7 @@
     <!-- A tag says what a test needs. The default build runs tests that need nothing, and those that are 'quick'.
          src/test/run-all runs the others: see docs/CONTRIBUTING.md. -->
     <groups>quick | !(cluster | mutation | kafka | system | ecosystem | soak | bench)</groups>
+    <tests.order>reversealphabetical</tests.order>
     <unit-tests.reports>${project.build.directory}/surefire-reports</unit-tests.reports>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <unit-tests.skip>false</unit-tests.skip>
@@ -587,7 +588,7 @@
         <configuration>
           <forkCount>${unit-tests.forks}</forkCount>
           <!-- This order happens to put the slow classes first. Otherwise the simulation would run last, and alone. -->
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>${tests.order}</runOrder>
           <argLine>-Xmx768m ${test.jvm} ${unit-tests.jit}</argLine>
           <groups>${groups}</groups>
           <trimStackTrace>false</trimStackTrace>
@@ -1078,7 +1079,7 @@
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <forkCount>${it.forks}</forkCount>
           <!-- The slow classes first. -->
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>${tests.order}</runOrder>
           <groups>${groups}</groups>
           <trimStackTrace>false</trimStackTrace>
           <!-- The output of a test class and its brokers goes to CLASS-output.txt, next to the report. The console

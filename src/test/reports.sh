@@ -10,17 +10,24 @@ classes() {
 
 # has_passed FOLDER CLASS
 has_passed() {
-  grep -q '^Tests run: ' "$1/$2.txt" && ! grep -q '<<< \(FAILURE\|ERROR\)!' "$1/$2.txt"
+  ! was_left_out "$1" "$2" && grep -q '^Tests run: ' "$1/$2.txt" && ! grep -q '<<< \(FAILURE\|ERROR\)!' "$1/$2.txt"
 }
 
-# has_only_timed_out FOLDER CLASS: each failure of the class is a timeout or was caused by one, and no checker has
-# printed an anomaly.
-has_only_timed_out() {
+# has_only_started_slowly FOLDER CLASS: the cause of each failure of the class is a broker that did not start in time, and
+# no checker has printed an anomaly. Other timeouts do not count, because Awaitility reports a wrong result as one.
+has_only_started_slowly() {
   ! grep -qs '^ANOMALY ' "$1/$2-output.txt" && awk '
     /<<< (FAILURE|ERROR)!/ && !/^Tests run: / { failures++; first = 1; counted = 0; next }
-    (first || /^Caused by: /) && /^(Caused by: )?[a-z.]+\.(Condition)?TimeoutException/ && !counted { timeouts++; counted = 1 }
-    { first = 0 }
-    END { exit !(failures > 0 && timeouts == failures) }' "$1/$2.txt"
+    first && /^[A-Za-z.]+: *$/ { type = $0; next } # the message has several lines, and begins on the next
+    (first || /^Caused by: /) && !counted &&
+      (type $0) ~ /^(Caused by: )?java\.lang\.IllegalStateException: *A broker did not start within/ { slow++; counted = 1 }
+    { first = 0; type = "" }
+    END { exit !(failures > 0 && slow == failures) }' "$1/$2.txt"
+}
+
+# was_left_out FOLDER CLASS: the time was over before its turn. See LastStart.java.
+was_left_out() {
+  grep -qsxF "$2" "$1/left-out"
 }
 
 # print_failures FOLDER: the end of what the failed classes have printed. CI keeps only the console.
@@ -35,7 +42,9 @@ print_failures() {
 print_results() {
   local class result tests skipped seconds processor note passed=0 failed=0
   for class in $(classes "$2"); do
-    if has_passed "$2" "$class"; then
+    if was_left_out "$2" "$class"; then
+      continue
+    elif has_passed "$2" "$class"; then
       result=passed passed=$((passed + 1))
     else
       result=FAILED failed=$((failed + 1))
@@ -46,11 +55,15 @@ print_results() {
     if [ "${skipped:-0}" -gt 0 ]; then note=", $skipped skipped"; fi
     processor=$(grep -ash '^Processor time: ' "$2/$class-output.txt" | tail -n 1 | tr -dc 0-9) || true
     if [ -n "$processor" ]; then note="$note, $processor s of processor time"; fi
-    if [ -f "$2/repeated/$class.txt" ]; then note="$note, repeated after a time limit"; fi
+    if [ -f "$2/repeated/$class.txt" ]; then note="$note, repeated after a slow start"; fi
     printf '%-9s %s %5s s  %s (%s tests%s)\n' "$1" "$result" "$seconds" "${class#barnabas.}" "$tests" "$note"
-    # Prints the timeout of the first attempt, because CI keeps only the console.
+    # Prints the failure of the first attempt, because CI keeps only the console.
     grep -hs -A 1 '<<< \(FAILURE\|ERROR\)!' "$2/repeated/$class.txt" | grep -v '^Tests run: \|^--' | cut -c 1-2000 || true
   done
   echo "Stage $1: $passed classes passed, $failed failed."
+  if [ -s "$2/left-out" ]; then
+    echo "Stage $1: these classes were LEFT OUT, because the time was over:"
+    sort -u "$2/left-out" | sed 's/^barnabas\./  /'
+  fi
   [ "$failed" -eq 0 ] && [ "$passed" -gt 0 ]
 }

@@ -12,7 +12,7 @@ exports.metadataAgeMs = Number(metadataAgeMs) || undefined;
 async function sendRange(name, send, from, to) {
     for (let first = from; first < to; first += 2) {
         const records = [first, first + 1].map((number) => ({
-            key: name.startsWith("keys") ? `key${number}` : undefined,
+            key: name.startsWith("keys") ? `${topic} ${number}` : undefined,
             value: `${name}:${number}`,
             timestamp: Date.now() - Number(recordAgeMs),
         }));

@@ -22,7 +22,7 @@ def report_result(value, error):
 def send_range(name, producer, first, end):
     for pair in range(first, end, 2):
         for number in (pair, pair + 1):
-            key = f"key{number}".encode() if name.startswith("keys") else None
+            key = f"{topic} {number}".encode() if name.startswith("keys") else None
             value = f"{name}:{number}"
             try:
                 producer.send(key, value, int(time.time() * 1000) - record_age_ms)

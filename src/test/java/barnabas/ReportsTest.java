@@ -22,6 +22,13 @@ class ReportsTest {
             \tat barnabas.it.SomeIT.waits(SomeIT.java:20)
             Caused by: org.awaitility.core.ConditionTimeoutException: not within 1 minute
             """;
+    private static final String SLOW_START =
+            """
+            barnabas.it.SomeIT -- Time elapsed: 60.1 s <<< ERROR!
+            java.lang.IllegalStateException:\s
+            A broker did not start within 60 s. Its log broker.log ends with:
+            Caused by: a line of that log
+            """;
     private static final String WRONG =
             """
             barnabas.it.SomeIT.reads -- Time elapsed: 0.1 s <<< FAILURE!
@@ -45,23 +52,37 @@ class ReportsTest {
     }
 
     private boolean mayBeRepeated(String report, String output) throws Exception {
-        return call("has_only_timed_out \"$@\"", report, output).exitCode() == 0;
+        return call("has_only_started_slowly \"$@\"", report, output).exitCode() == 0;
     }
 
     @Test
-    void aClassThatOnlyRanIntoATimeLimitMayBeRepeated() throws Exception {
-        assertThat(mayBeRepeated(FAILED + TIMEOUT, "")).isTrue();
+    void aClassWhoseBrokersDidNotStartInTimeMayBeRepeated() throws Exception {
+        assertThat(mayBeRepeated(FAILED + SLOW_START, "")).isTrue();
         assertThat(mayBeRepeated(PASSED, "")).isFalse();
     }
 
     @Test
     void aClassWithAWrongResultIsNotRepeated() throws Exception {
-        assertThat(mayBeRepeated(FAILED + TIMEOUT + WRONG, "")).isFalse();
+        assertThat(mayBeRepeated(FAILED + SLOW_START + WRONG, "")).isFalse();
+    }
+
+    /** Awaitility reports a wrong result in this way. */
+    @Test
+    void aClassWithAnotherTimeoutIsNotRepeated() throws Exception {
+        assertThat(mayBeRepeated(FAILED + TIMEOUT, "")).isFalse();
+    }
+
+    @Test
+    void aClassThatWasLeftOutIsNamedAndDoesNotCountAsPassed() throws Exception {
+        Files.writeString(folder.resolve("left-out"), CLASS + "\n");
+
+        assertThat(call("print_results cluster \"$1\"", PASSED, "").output())
+                .contains("0 classes passed, 0 failed", "LEFT OUT", "  it.SomeIT");
     }
 
     @Test
     void aClassWhoseCheckerHasFoundAnAnomalyIsNotRepeated() throws Exception {
-        assertThat(mayBeRepeated(FAILED + TIMEOUT, "faults.seed=1\nANOMALY anomalies={LOST_WRITE=1}\n"))
+        assertThat(mayBeRepeated(FAILED + SLOW_START, "faults.seed=1\nANOMALY anomalies={LOST_WRITE=1}\n"))
                 .isFalse();
     }
 

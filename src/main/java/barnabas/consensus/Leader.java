@@ -236,6 +236,17 @@ final class Leader extends Role {
         return state.log.highWatermark() >= electedEnd && state.log.starts().covers(inheritedStarts);
     }
 
+    /**
+     * Whether no later leader can inherit a higher local start. A former leader may have raised its own, and died before
+     * another replica learned of that (rule U34).
+     */
+    boolean knowsHighestLocalStart() {
+        long own = state.log.starts().localStart();
+        return connectedVoters() == state.membership().size()
+                && followers.values().stream()
+                        .allMatch(follower -> follower.recordedStarts().localStart() <= own);
+    }
+
     /** The number of voters that follow on a live link, plus this replica (rule A4). */
     int connectedVoters() {
         int count = 1;

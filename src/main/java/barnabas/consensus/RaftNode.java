@@ -316,6 +316,11 @@ public final class RaftNode {
         return start < state.log.end() ? state.log.epochs().epochBefore(start + 1) : leaderEpoch();
     }
 
+    /** Whether this replica leads, and each voter has reported a local start that is not above its own (rule U34). */
+    public boolean knowsHighestLocalStart() {
+        return role instanceof Leader leader && leader.knowsHighestLocalStart();
+    }
+
     /** Only for a replica that leads. */
     public LeaderEpochs leaderEpochs() {
         return state.log.epochs().ofLeader(state.term(), state.log.end());

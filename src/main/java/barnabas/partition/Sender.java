@@ -2,7 +2,7 @@ package barnabas.partition;
 
 /** What a leader has to know of the client that has sent a batch. */
 public sealed interface Sender permits Sender.WithoutTransactions, TransactionalSender {
-    /** A client whose request names no transactional id. */
+    /** A client whose request names no transactional id, or a part of the broker itself. */
     enum WithoutTransactions implements Sender {
         /**
          * Java's producer. It sends later batches to a new leader while an earlier one is still on its way to the former

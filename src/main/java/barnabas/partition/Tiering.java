@@ -159,6 +159,7 @@ final class Tiering {
         ReplicaStatus status = readers.status();
         return mode() == Mode.SWITCHED_OFF
                 && !hasRemoteRecords()
+                && node.knowsHighestLocalStart()
                 && (!status.starts().isExplicit()
                         || status.recordedLogStart() >= status.starts().logStart());
     }
@@ -166,7 +167,10 @@ final class Tiering {
     /** Rule U34: the lease shows that each later leader lists the store after this generation has begun. */
     private void deleteCopiesBefore(RemotePartition leading, int generation) {
         if (mayDeleteCopies() && node.admission(outputs.context()) == RaftNode.Admission.OPEN) {
-            await(leading, leading.deleteCopiesBefore(generation), done -> new RaftCommand.RemoteDeleted(leading));
+            await(
+                    leading,
+                    leading.deleteCopiesBefore(generation, appender.view()),
+                    deleted -> new RaftCommand.RemoteDeleted(leading));
         }
     }
 

@@ -11,11 +11,14 @@ import barnabas.tier.StoreCatalog;
 import barnabas.tier.StoredHistory;
 import barnabas.tier.StoredPartition;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +32,11 @@ public final class RecoveryStore implements AutoCloseable {
      * passes their ends.
      *
      * @param history its number for {@code barnabas remote restore}
-     * @param retentionMs negative if the topic has no such limit, as with {@code retentionBytes}
+     * @param keptUntil when {@code retention.ms} can begin to delete them; null without this limit
+     * @param keptForBytes how much the partition can take until {@code retention.bytes} does; negative without this limit
      */
     public record LostHistory(
-            PartitionId partition, int history, long endOffset, long retentionMs, long retentionBytes) {}
+            PartitionId partition, int history, long endOffset, @Nullable Instant keptUntil, long keptForBytes) {}
 
     private final @Nullable ObjectStore store;
     private final Supplier<String> clusterId;
@@ -59,7 +63,9 @@ public final class RecoveryStore implements AutoCloseable {
     }
 
     int highestEpoch(PartitionId id) {
-        return find(id).map(StoredPartition::highestEpoch).orElse(Position.NO_EPOCH);
+        return id.equals(PartitionId.METADATA)
+                ? Position.NO_EPOCH
+                : find(id).map(StoredPartition::highestEpoch).orElse(Position.NO_EPOCH);
     }
 
     /** Notes the histories that a partition loses if it continues with this log. */
@@ -67,18 +73,36 @@ public final class RecoveryStore implements AutoCloseable {
         try {
             for (StoredHistory history :
                     find(id).map(StoredPartition::histories).orElse(List.of())) {
-                if (history.hasRecordsMissingIn(log)) {
-                    lostHistories.add(new LostHistory(
-                            id,
-                            history.number(),
-                            history.endOffset(),
-                            settings.retentionMs(),
-                            settings.retentionBytes()));
+                OptionalLong firstEnd = history.firstEndMissingIn(log);
+                if (firstEnd.isPresent()) {
+                    lostHistories.add(lost(id, history, firstEnd.getAsLong(), log, settings));
                 }
             }
         } catch (IOException unreadable) {
             failure = String.valueOf(unreadable.getMessage());
         }
+    }
+
+    /** The broker may have run since the loss. Then the records that go together with the first lost ones exist already. */
+    private static LostHistory lost(
+            PartitionId id, StoredHistory history, long firstEnd, LogView log, TopicSettings settings)
+            throws IOException {
+        AtomicLong writtenMs = new AtomicLong(System.currentTimeMillis());
+        log.forEachHeader(firstEnd - 1, header -> {
+            if (header.newestRecordTime() >= 0) {
+                writtenMs.accumulateAndGet(header.newestRecordTime(), Math::min);
+            }
+            return false;
+        });
+        long laterBytes = firstEnd < log.endOffset() ? log.bytesBetween(firstEnd, log.endOffset()) : 0;
+        return new LostHistory(
+                id,
+                history.number(),
+                history.endOffset(),
+                settings.retentionMs() < 0
+                        ? null
+                        : Instant.ofEpochMilli(writtenMs.get()).plusMillis(settings.retentionMs()),
+                settings.retentionBytes() < 0 ? -1 : Math.max(0, settings.retentionBytes() - laterBytes));
     }
 
     /** Lists the store at the first call. The topic need not be tiered here, because the metadata can be old. */

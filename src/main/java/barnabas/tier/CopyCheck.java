@@ -4,6 +4,7 @@ import barnabas.log.LogView;
 import barnabas.model.LeaderEpochs;
 import barnabas.tier.SegmentComparison.Depth;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class CopyCheck {
     /** So that a partition with many segments does not keep the others from the threads for upkeep. */
     private static final int SEGMENTS_PER_TURN = 16;
+
+    /** A leader that was replaced finds the objects of its successor, which are no reason for an event. */
+    private static final Duration STEPS_DOWN_WITHIN = Duration.ofSeconds(10);
+
+    /** Why the leader has stopped. {@code cause} names the object. */
+    record Stop(RemoteStatus.Conflict conflict, String cause) {}
 
     enum Result {
         /** The path has only copies of the log. */
@@ -33,7 +40,9 @@ final class CopyCheck {
     private final SegmentComparison comparison;
     private final Adoption adoption;
     private volatile boolean hasFinished;
-    private volatile @Nullable String stopCause;
+    private volatile @Nullable Stop stop;
+    private long stoppedNanos;
+    private boolean isStopReported;
 
     /** @param wake runs when the first check has finished */
     CopyCheck(
@@ -59,8 +68,8 @@ final class CopyCheck {
     }
 
     /** Null unless the result is {@link Result#STOPPED}. */
-    @Nullable String stopCause() {
-        return stopCause;
+    @Nullable Stop stop() {
+        return stop;
     }
 
     /** Compares the segments that the newest listing has added. */
@@ -81,7 +90,7 @@ final class CopyCheck {
             return Result.UNFINISHED;
         }
         Adoption.Mismatch obstacle = adoption.obstacle(candidates).orElse(null);
-        if (obstacle != null && isOwnUploadBeforeCompaction(obstacle) && generations.areSupported()) {
+        if (obstacle != null && isOfThisEpochBeforeCompaction(obstacle) && generations.areSupported()) {
             generations.beginNext();
             return Result.UNFINISHED;
         }
@@ -94,25 +103,31 @@ final class CopyCheck {
         return obstacle == null ? Result.PASSED : Result.STOPPED;
     }
 
-    private boolean isOwnUploadBeforeCompaction(Adoption.Mismatch obstacle) {
+    private boolean isOfThisEpochBeforeCompaction(Adoption.Mismatch obstacle) {
         return obstacle.difference() == Difference.COMPACTION
                 && obstacle.segment().uploaderEpoch() == epochs.own();
     }
 
     private void setObstacle(Adoption.@Nullable Mismatch obstacle) {
         if (obstacle == null) {
-            stopCause = null;
+            stop = null;
+            isStopReported = false;
             return;
         }
-        boolean isNew = stopCause == null;
+        if (stop == null) {
+            stoppedNanos = System.nanoTime();
+        }
+        boolean isOtherHistory = obstacle.difference().isOfTwoHistories();
         String cause = "nothing is uploaded and no local segment is deleted, because the object "
                 + reader.keys().folder(reader.partition()) + obstacle.segment().name()
-                + (obstacle.difference().isOfTwoHistories()
+                + (isOtherHistory
                         ? " has records that this log lacks, as when a broker goes on from an older copy of its data"
-                        : " was uploaded before the log was compacted; the next election of a leader ends this");
-        stopCause = cause;
-        // A leader that was replaced a moment ago also finds such objects, namely those of its successor.
-        if (isNew && obstacle.segment().uploaderEpoch() <= epochs.own()) {
+                        : " was uploaded before the log was compacted");
+        stop = new Stop(isOtherHistory ? RemoteStatus.Conflict.OTHER_HISTORY : RemoteStatus.Conflict.COMPACTION, cause);
+        boolean mayBeOfSuccessor = obstacle.segment().uploaderEpoch() > epochs.own()
+                && System.nanoTime() - stoppedNanos < STEPS_DOWN_WITHIN.toNanos();
+        if (!isStopReported && !mayBeOfSuccessor) {
+            isStopReported = true;
             shared.reportDamage(reader.partition(), new RemoteDamageException(cause));
         }
     }
@@ -139,7 +154,7 @@ final class CopyCheck {
 
     /** An object that the store no longer lists is not reported, because a later leader may have deleted it. */
     private void prepareRepeatedUpload(RemoteSegment unreadable, RemoteDamageException damage) throws IOException {
-        if (list.load().local().stream().anyMatch(each -> each.name().equals(unreadable.name()))) {
+        if (list.load().aboveLocalStart().stream().anyMatch(each -> each.name().equals(unreadable.name()))) {
             shared.reportDamage(reader.partition(), damage);
             list.reject(unreadable);
             // Only a new listing leaves the rejected object out.

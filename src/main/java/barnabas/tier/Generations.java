@@ -1,8 +1,12 @@
 package barnabas.tier;
 
+import barnabas.log.LogView;
 import barnabas.model.LeaderEpochs;
 import barnabas.store.ObjectStore;
+import barnabas.tier.SegmentComparison.Depth;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,6 +19,9 @@ final class Generations {
     private final RemoteList list;
     private final LeaderEpochs epochs;
     private final BooleanSupplier areSupported;
+
+    /** The names of segments that have positions of this log, but other records. They stay, so that they can be restored. */
+    private final Set<String> ofLostHistory = new HashSet<>();
 
     Generations(RemoteReader reader, RemoteList list, LeaderEpochs epochs, BooleanSupplier areSupported) {
         this.reader = reader;
@@ -29,13 +36,24 @@ final class Generations {
     }
 
     boolean hasCopies() throws IOException {
-        return areSupported() && list.current().local().stream().anyMatch(this::isCopy);
+        return areSupported() && list.current().aboveLocalStart().stream().anyMatch(this::mayBeCopy);
     }
 
-    /** What a lost history has uploaded stays, so that it can be restored. */
-    private boolean isCopy(RemoteSegment segment) {
+    private boolean mayBeCopy(RemoteSegment segment) {
         LogOffsets log = list.offsets();
-        return segment.endOffset() > log.localStart() && log.hasCommitted(segment.end(), epochs);
+        return segment.endOffset() > log.localStart()
+                && log.hasCommitted(segment.end(), epochs)
+                && !ofLostHistory.contains(segment.name());
+    }
+
+    private boolean isOfLostHistory(RemoteSegment segment, LogView log) throws IOException {
+        try {
+            return new SegmentComparison(reader)
+                    .withLog(segment, log, Depth.SIZE_AND_LAST_BLOCK)
+                    .isOfTwoHistories();
+        } catch (RemoteDamageException useless) {
+            return false;
+        }
     }
 
     /** Returns a generation that the store has recorded, and that is above those of all listed segments. */
@@ -47,17 +65,24 @@ final class Generations {
     }
 
     /** See {@link RemotePartition#deleteCopiesBefore}. */
-    int deleteCopiesBefore(int generation) throws IOException {
+    int deleteCopiesBefore(int generation, LogView log) throws IOException {
         PartitionListing listing = reader.listFolder();
         list.markOutdated();
+        int deleted = 0;
         for (RemoteSegment segment : listing.segments()) {
-            if (segment.generation() < generation && isCopy(segment)) {
+            if (segment.generation() >= generation || !mayBeCopy(segment)) {
+                continue;
+            }
+            if (isOfLostHistory(segment, log)) {
+                ofLostHistory.add(segment.name());
+            } else {
                 reader.store().delete(reader.keys().folder(reader.partition()) + segment.name());
+                deleted++;
             }
         }
         for (int older : listing.generations().headSet(generation)) {
             reader.store().delete(reader.keys().generation(reader.partition(), older));
         }
-        return generation;
+        return deleted;
     }
 }

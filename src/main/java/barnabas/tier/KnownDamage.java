@@ -34,10 +34,15 @@ final class KnownDamage {
         }
     }
 
-    /** Whether {@link #first} is a gap for which the store has two histories (rule U33). Does not block. */
-    boolean isCollision() {
-        return copyCheck.stopCause() == null
-                && firstGap().filter(gap -> list.collidesAt(gap.from())).isPresent();
+    /** Null unless {@link #first} names a conflict. Does not block. */
+    RemoteStatus.@Nullable Conflict conflict() {
+        CopyCheck.Stop stop = copyCheck.stop();
+        if (stop != null) {
+            return stop.conflict();
+        }
+        return firstGap().filter(gap -> list.collidesAt(gap.from())).isPresent()
+                ? RemoteStatus.Conflict.TWO_HISTORIES
+                : null;
     }
 
     private Optional<RemoteLog.Gap> firstGap() {
@@ -50,8 +55,9 @@ final class KnownDamage {
 
     /** Names what stops the uploads, a gap, or else what a reader has found. Null if all is well. Does not block. */
     @Nullable String first() {
-        Optional<String> cause =
-                Optional.ofNullable(copyCheck.stopCause()).or(() -> firstGap().map(list::describe));
+        Optional<String> cause = Optional.ofNullable(copyCheck.stop())
+                .map(CopyCheck.Stop::cause)
+                .or(() -> firstGap().map(list::describe));
         if (cause.isPresent()) {
             return cause.get();
         }

@@ -27,41 +27,43 @@ final class RemoteList {
      * A listing, and what this leader has uploaded since.
      *
      * @param hasStart whether the folder has an object {@code start-OFFSET-EPOCH} that a restore can use
-     * @param local the segments of all generations that end above the local start, adopted or not
+     * @param aboveLocalStart the segments of all generations that end above the local start, adopted or not
      * @param colliding what is left out of {@code log}, each with a rival (rule U33)
      */
     record Known(
             RemoteLog log,
             boolean hasStart,
             int generation,
-            List<RemoteSegment> local,
+            List<RemoteSegment> aboveLocalStart,
             Map<RemoteSegment, RemoteSegment> colliding,
             long listedNanos) {
 
         /** What the leader may adopt (rules U32, U34). */
         List<RemoteSegment> candidates(long localStart) {
-            return local.stream()
+            return aboveLocalStart.stream()
                     .filter(each -> each.generation() == generation && each.endOffset() > localStart)
                     .toList();
         }
 
         private Known withStart() {
-            return new Known(log, true, generation, local, colliding, listedNanos);
+            return new Known(log, true, generation, aboveLocalStart, colliding, listedNanos);
         }
 
         private Known with(RemoteSegment uploaded, LogOffsets offsets) {
-            Stream<RemoteSegment> stillLocal = local.stream().filter(each -> each.endOffset() > offsets.localStart());
+            Stream<RemoteSegment> stillAbove =
+                    aboveLocalStart.stream().filter(each -> each.endOffset() > offsets.localStart());
             return new Known(
                     log.from(offsets.logStart()).with(uploaded),
                     true,
                     generation,
-                    Stream.concat(stillLocal, Stream.of(uploaded)).toList(),
+                    Stream.concat(stillAbove, Stream.of(uploaded)).toList(),
                     colliding,
                     listedNanos);
         }
 
         private Known outdated() {
-            return new Known(log, hasStart, generation, local, colliding, System.nanoTime() - LISTED_EVERY.toNanos());
+            return new Known(
+                    log, hasStart, generation, aboveLocalStart, colliding, System.nanoTime() - LISTED_EVERY.toNanos());
         }
     }
 

@@ -49,8 +49,8 @@ public record RemoteLog(List<RemoteSegment> segments) {
 
     /** The path that joins a leader's log, and reaches farthest into its committed part. */
     static RemoteLog ofLeader(List<RemoteSegment> listed, LeaderEpochs epochs, LogOffsets log) {
-        NavigableMap<Position, Way> ways = ways(listed, log.logStart());
         Position end = epochs.at(log.localStart());
+        NavigableMap<Position, Way> ways = ways(throughLocalStart(listed, end), log.logStart());
         for (Map.Entry<Position, Way> way : ways.entrySet()) {
             long offset = way.getKey().endOffset();
             if (offset > end.endOffset()
@@ -60,6 +60,19 @@ public record RemoteLog(List<RemoteSegment> segments) {
             }
         }
         return walkBack(ways, end, log.logStart());
+    }
+
+    /**
+     * The local start has moved behind segments that a leader had compared with its log. A segment that reaches across
+     * it could lead to others below, which nobody can compare any more (rule U32).
+     */
+    private static List<RemoteSegment> throughLocalStart(List<RemoteSegment> listed, Position localStart) {
+        long offset = localStart.endOffset();
+        return listed.stream().noneMatch(each -> each.end().equals(localStart))
+                ? listed
+                : listed.stream()
+                        .filter(each -> each.endOffset() <= offset || each.baseOffset() >= offset)
+                        .toList();
     }
 
     /** The path to a position, for those who have no log to compare it with (rule U28). */

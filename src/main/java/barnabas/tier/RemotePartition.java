@@ -91,8 +91,7 @@ public final class RemotePartition {
                 waiting.size(),
                 waiting.stream().mapToLong(ClosedSegment::sizeBytes).sum(),
                 damage.first(),
-                copyCheck.stopCause() != null,
-                damage.isCollision());
+                damage.conflict());
     }
 
     /** Lists the store if that is due, for a partition that uploads nothing. Completes as {@link #upload} does. */
@@ -140,9 +139,12 @@ public final class RemotePartition {
                         : CompletableFuture.completedStage(OptionalInt.empty()));
     }
 
-    /** The leader must have had its lease AFTER this generation began, and no records that are only in the store. */
-    public CompletionStage<Integer> deleteCopiesBefore(int generation) {
-        return run(() -> generations.deleteCopiesBefore(generation));
+    /**
+     * The leader must have had its lease AFTER this generation began, and no records that are only in the store. Completes
+     * with the number of deleted segments.
+     */
+    public CompletionStage<Integer> deleteCopiesBefore(int generation, LogView log) {
+        return run(() -> generations.deleteCopiesBefore(generation, log));
     }
 
     private <T> CompletionStage<T> run(Callable<T> work) {

@@ -1,5 +1,6 @@
 package barnabas.tier;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param remoteBytes the size of the batches in the store
  * @param lagSegments the closed segments that wait for their upload
  * @param damage names an object that is missing or damaged, or that contradicts the log or another object
- * @param isStopped whether the leader neither uploads nor deletes local segments because of that object (rule U32)
- * @param hasTwoHistories whether the leader serves some offsets from neither of two objects (rule U33)
+ * @param conflict null unless {@code damage} names such a contradiction
  */
 public record RemoteStatus(
         long logStart,
@@ -20,8 +20,22 @@ public record RemoteStatus(
         int lagSegments,
         long lagBytes,
         @Nullable String damage,
-        boolean isStopped,
-        boolean hasTwoHistories) {
+        @Nullable Conflict conflict) {
+    /** How objects in the store contradict the log or each other. */
+    public enum Conflict {
+        /** The leader neither uploads nor deletes local segments, because an object has other records (rule U32). */
+        OTHER_HISTORY,
+        /** The same, because an object was uploaded before a compaction. */
+        COMPACTION,
+        /** The leader serves some offsets from neither of two objects (rule U33). */
+        TWO_HISTORIES;
+
+        /** Its name in JSON. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
     /** One segment waits whenever an upload is under way. */
     public boolean lags() {
         return lagSegments > 1;

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** One history of a partition, as the store alone shows it (rules U28, U29). */
@@ -52,15 +53,26 @@ public final class StoredHistory {
         return log.segments().stream().mapToLong(RemoteSegment::newestMs).max().orElse(-1);
     }
 
-    /** Whether it has records that a replica's log lacks, apart from those below that log's start. Blocks. */
-    public boolean hasRecordsMissingIn(LogView local) throws IOException {
-        if (log.endOffset() <= local.startOffset() || log.endOffset() > local.endOffset()) {
-            return log.endOffset() > local.endOffset();
+    /**
+     * The end of its first segment with records that a replica's log lacks, apart from those below that log's start.
+     * Retention deletes this segment when the log start reaches that offset. Blocks.
+     */
+    public OptionalLong firstEndMissingIn(LogView local) throws IOException {
+        SegmentComparison comparison = new SegmentComparison(reader);
+        OptionalLong first = OptionalLong.empty();
+        for (int i = log.segments().size() - 1; i >= 0; i--) {
+            RemoteSegment segment = log.segments().get(i);
+            boolean isMissing = segment.endOffset() > local.endOffset()
+                    || (segment.endOffset() > local.startOffset()
+                            && comparison
+                                    .withLog(segment, local, SegmentComparison.Depth.SIZE_AND_LAST_BLOCK)
+                                    .isOfTwoHistories());
+            if (!isMissing) {
+                break;
+            }
+            first = OptionalLong.of(segment.endOffset());
         }
-        RemoteSegment last = log.segments().get(log.segments().size() - 1);
-        return new SegmentComparison(reader)
-                .withLog(last, local, SegmentComparison.Depth.SIZE_AND_LAST_BLOCK)
-                .isOfTwoHistories();
+        return first;
     }
 
     public long logStart() {

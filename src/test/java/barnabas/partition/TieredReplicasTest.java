@@ -142,6 +142,20 @@ class TieredReplicasTest extends ThreeReplicas {
         assertThat(objects(".segment")).doesNotContainAnyElementsOf(before);
     }
 
+    /** The replica that is away may have a higher local start, which the next leader would inherit. */
+    @Test
+    void theCopiesStayWhileAVoterIsAway() {
+        finalizeTheUpgrade();
+        links.cutOff(followers(leader).get(0).shared.brokerId());
+
+        configure(leader, tiering(Mode.SWITCHED_OFF));
+        put(Batches.of("after the switch"));
+
+        await("the leader does not begin").during(Duration.ofMillis(300)).until(leader.switchOffQuestions::isEmpty);
+        links.heal();
+        await("the leader asks the controller").until(() -> !leader.switchOffQuestions.isEmpty());
+    }
+
     @Test
     void aDeposedLeaderDeletesNothing() throws IOException {
         finalizeTheUpgrade();

@@ -1,6 +1,7 @@
 package barnabas.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.DirectoryMeta.Voter;
@@ -80,5 +81,17 @@ class RecoveryTest {
         assertThat(state.contradicted()).isFalse();
         assertThat(state.damaged()).isFalse();
         assertThat(state.term()).as("rule U4").isEqualTo(10_005);
+    }
+
+    @Test
+    void noRecoveryReachesTheReservedEpochs() {
+        try (DataDirectory directory = DataDirectory.open(dir, ONE, Optional.empty());
+                StateLog states = StateLog.open(directory, Runnable::run)) {
+            states.update(PARTITION.topicIdPartition(), state -> state.withTerm(99_990_000));
+        }
+
+        assertThatThrownBy(() -> recovered(Recovery.Verdict.RECOVER, new BrokerId(2), new BrokerId(3)))
+                .hasMessageContaining("epochs end at 100000000");
+        assertThat(dir.resolve("recovered")).doesNotExist();
     }
 }

@@ -114,6 +114,10 @@ class OtherHistoryTest {
             return result(remote.confirmBelow(log.view(), log.endOffset(), Set.of()));
         }
 
+        void switchOff() {
+            result(remote.deleteCopiesBefore(result(remote.beginGeneration()).orElseThrow(), log.view()));
+        }
+
         RemoteStatus status() {
             return remote.status(log.view(), true);
         }
@@ -201,7 +205,7 @@ class OtherHistoryTest {
             Leader leader = new Leader(NEWER, epoch);
             assertThat(leader.uploadAll()).isEqualTo(RemotePartition.NO_UPLOAD);
             assertThat(leader.confirmAll()).isZero();
-            assertThat(leader.status().isStopped()).isTrue();
+            assertThat(leader.status().conflict()).isEqualTo(RemoteStatus.Conflict.OTHER_HISTORY);
             assertThat(leader.status().damage()).contains("older copy");
         }
 
@@ -271,7 +275,7 @@ class OtherHistoryTest {
         Leader leader = new Leader(NEWER, EPOCH + 1, 16, Map.of());
 
         assertThat(leader.path()).extracting(RemoteSegment::endOffset).containsExactly(4L, 16L);
-        assertThat(leader.status().hasTwoHistories()).isTrue();
+        assertThat(leader.status().conflict()).isEqualTo(RemoteStatus.Conflict.TWO_HISTORIES);
         assertThatThrownBy(() -> leader.remote.reads().segmentAt(4)).hasMessageContaining("two histories");
 
         for (String key : stored().history(1).exclusiveObjects()) {
@@ -297,8 +301,7 @@ class OtherHistoryTest {
         Leader switchedOff = new Leader(NEWER, EPOCH);
         switchedOff.uploadAll();
         store.delayDeletions();
-        result(switchedOff.remote.deleteCopiesBefore(
-                result(switchedOff.remote.beginGeneration()).orElseThrow()));
+        switchedOff.switchOff();
 
         Leader onAgain = new Leader(NEWER, EPOCH);
         onAgain.uploadAll();
@@ -324,11 +327,23 @@ class OtherHistoryTest {
         new Leader(LOST, EPOCH).uploadAll();
         Leader recovered = new Leader("aaaaNN", RECOVERED, 0, Map.of(4L, RECOVERED));
 
-        result(recovered.remote.deleteCopiesBefore(
-                result(recovered.remote.beginGeneration()).orElseThrow()));
+        recovered.switchOff();
 
         assertThat(stored().newest().log().segments())
                 .extracting(RemoteSegment::endOffset)
                 .containsExactly(8L, 12L);
+    }
+
+    @Test
+    void switchingOffKeepsALostHistoryWithTheSamePositionsToo() throws IOException {
+        new Leader(LOST, EPOCH).uploadAll();
+        Leader olderCopy = new Leader(NEWER, EPOCH + 1);
+
+        olderCopy.switchOff();
+
+        assertThat(stored().newest().log().segments())
+                .extracting(RemoteSegment::endOffset)
+                .containsExactly(8L, 12L);
+        assertThat(result(olderCopy.remote.beginGeneration())).isEmpty();
     }
 }

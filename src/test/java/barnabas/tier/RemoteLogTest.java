@@ -187,6 +187,16 @@ class RemoteLogTest {
         assertThat(log.nextUpload(0)).isEqualTo(10);
     }
 
+    /** Rule U32. The older segments reach farther, but the first of them was replaced after a compaction. */
+    @Test
+    void thePathGoesThroughTheSegmentThatEndsAtTheLocalStart() {
+        RemoteSegment replacement = segment(Position.START, new Position(1, 25), 2);
+
+        RemoteLog log = ofLeader(new LogOffsets(0, 25, 50), segment(0, 20), segment(20, 30), replacement);
+
+        assertThat(log.segments()).containsExactly(replacement);
+    }
+
     @Test
     void aFormerLeaderIgnoresWhatItHasNotCommitted() {
         assertThat(ofLeader(new LogOffsets(0, 0, 15), segment(0, 10), segment(10, 20))

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,8 +137,8 @@ final class ClusterRecoverCommand extends Subcommand {
 
     private void describeStore(RecoveryStore store) {
         store.failure().ifPresent(cause -> terminal.err()
-                .println("The store cannot be listed, because " + Printable.of(cause)
-                        + ". So it is not known what it has of the lost records, and the new epochs may repeat"
+                .println("The store cannot be listed or read, because " + Printable.of(cause)
+                        + ". So it is not known what it has of the lost records, and without a listing the new epochs may repeat"
                         + " some in the store. Tiered partitions stop their uploads then. If you can, mend the"
                         + " store first."));
         store.lostHistories().forEach(history -> terminal.err().println(describe(history)));
@@ -152,15 +151,13 @@ final class ClusterRecoverCommand extends Subcommand {
                 + partition.topic() + " --as NAME --history " + lostHistory.history() + " --config " + config;
     }
 
-    /** Retention deletes them with the new records at the same offsets, which cannot be older than this command. */
     private static String deadline(RecoveryStore.LostHistory history) {
         List<String> limits = new ArrayList<>();
-        if (history.retentionMs() >= 0) {
-            Instant due = Instant.now().plusMillis(history.retentionMs()).truncatedTo(ChronoUnit.SECONDS);
-            limits.add("before " + due + " (retention.ms)");
+        if (history.keptUntil() != null) {
+            limits.add("before " + history.keptUntil().truncatedTo(ChronoUnit.SECONDS) + " (retention.ms)");
         }
-        if (history.retentionBytes() >= 0) {
-            limits.add("before the partition has taken " + Sizes.rounded(history.retentionBytes())
+        if (history.keptForBytes() >= 0) {
+            limits.add("before the partition has taken " + Sizes.rounded(history.keptForBytes())
                     + " more (retention.bytes)");
         }
         return limits.isEmpty() ? "before you delete the topic or its records" : String.join(", and ", limits);

@@ -4,6 +4,7 @@ import barnabas.events.Printable;
 import barnabas.management.tiering.TieringViews;
 import barnabas.management.tiering.TieringViews.BrokerTiering;
 import barnabas.management.tiering.TieringViews.TieredPartition;
+import barnabas.tier.RemoteStatus.Conflict;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,15 +56,20 @@ record StoreChecks(DoctorReport findings) {
 
     private static String remedy(TieredPartition damaged) {
         String verify = "`barnabas remote verify " + damaged.topic() + "`";
-        if (damaged.uploadsStopped()) {
-            return "the disk fills meanwhile. For a partition with one replica, stop its broker and run `barnabas"
-                    + " cluster recover --unsafe`. Otherwise " + verify + " names the other history: restore it if you"
-                    + " need it, and move its objects out of the store";
+        if (Conflict.OTHER_HISTORY.label().equals(damaged.conflict())) {
+            return "the disks fill meanwhile. If the partition has one replica, stop its broker and run `barnabas cluster"
+                    + " recover --unsafe`. Otherwise, `barnabas remote restore " + damaged.topic() + "` saves the lost"
+                    + " records. Then move each segment out of that folder whose second number, its end, is above "
+                    + damaged.localStartOffset();
         }
-        return damaged.twoHistories()
-                ? verify + " names both, and `barnabas remote restore --history N` restores one. Move the objects of"
-                        + " the older history out of the store, and the newer one is served"
-                : verify + " names all damage; bring the objects back from a backup, or delete the records";
+        if (Conflict.COMPACTION.label().equals(damaged.conflict())) {
+            return "restart the leader's broker, or run `barnabas cluster finalize`";
+        }
+        if (Conflict.TWO_HISTORIES.label().equals(damaged.conflict())) {
+            return verify + " names both, and `barnabas remote restore --history N` restores one. Move the objects of"
+                    + " the older history out of the store, and the newer one is served";
+        }
+        return verify + " names all damage; bring the objects back from a backup, or delete the records";
     }
 
     private void checkAccess(List<BrokerTiering> brokers) {

@@ -44,8 +44,7 @@ public final class TieringViews {
             long lagBytes,
             boolean lags,
             @Nullable String damage,
-            boolean uploadsStopped,
-            boolean twoHistories) {
+            @Nullable String conflict) {
         static TieredPartition of(TopicPartition partition, RemoteStatus status) {
             return new TieredPartition(
                     partition.topic(),
@@ -58,8 +57,7 @@ public final class TieringViews {
                     status.lagBytes(),
                     status.lags(),
                     status.damage(),
-                    status.isStopped(),
-                    status.hasTwoHistories());
+                    status.conflict() == null ? null : status.conflict().label());
         }
     }
 }

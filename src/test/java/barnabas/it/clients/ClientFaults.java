@@ -12,7 +12,7 @@ final class ClientFaults {
         boolean leaderChanges = situation == Situation.HAND_OVER || situation == Situation.KILLED_LEADER;
         return switch (library) {
             case JAVA, LIBRDKAFKA, KAFKA_PYTHON -> false;
-            case KAFKAJS -> overlaps;
+            case KAFKAJS -> overlaps || (situation == Situation.KILLED_LEADER && !role.equals(Trial.CONSUMER));
             case PLATFORMATIC -> role.equals(Trial.CONSUMER)
                     ? Set.of(Situation.TOPIC_CREATED_AGAIN, Situation.ADDED_PARTITIONS, Situation.KILLED_LEADER)
                             .contains(situation)

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>For each line {@code FROM TO} of its input, each producer sends the values {@code NAME:FROM} and so on, a pair
- *       every 20 ms. An awaited producer also waits for the results of each pair.
+ *       every 20 ms. Keys contain the topic's name, so that each run spreads them differently. An awaited producer also waits for the results of each pair.
  *   <li>It prints {@code acked VALUE} or {@code failed VALUE CAUSE} for each, and {@code read VALUE} for each record that
  *       the consumer gets.
  * </ul>

@@ -73,7 +73,7 @@ public final class JavaClientProgram {
     }
 
     private void send(Sender sender, int number) {
-        String key = sender.name().startsWith("keys") ? "key" + number : null;
+        String key = sender.name().startsWith("keys") ? topic + " " + number : null;
         String value = sender.name() + ":" + number;
         sender.producer()
                 .send(

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OtherClientsContract {
     private static final int RUNS = Integer.getInteger("clients.runs", 1);
+    private static final String SITUATIONS = System.getProperty("clients.situations", ".*");
     private static final int PARTITIONS = 3;
     private static final Duration IN_SYNC_MAX = Duration.ofSeconds(60);
     private static final String PRODUCER_AGE = "producer.id.expiration.ms";
@@ -58,6 +59,7 @@ abstract class OtherClientsContract {
 
     static Stream<Arguments> situations() {
         return IntStream.rangeClosed(1, RUNS).boxed().flatMap(run -> Stream.of(Situation.values())
+                .filter(situation -> situation.name().matches(SITUATIONS))
                 .map(situation -> Arguments.of(situation, run)));
     }
 

@@ -4,6 +4,7 @@ import barnabas.it.cluster.Cluster;
 import org.junit.jupiter.api.Tag;
 
 @Tag("cluster")
+@Tag("essential")
 class OtherClientsIT extends OtherClientsContract {
     @Override
     Cluster newCluster() {

@@ -4,6 +4,6 @@
  *
  * <p>The programs for Python and Node.js are in {@code src/test/ecosystem/contract}. They use their libraries' defaults.
  * {@code -Dclients.runs=10} repeats each situation, and prints a line {@code RESULT} for each case, also for those that CI
- * does not assert.
+ * does not assert. {@code -Dclients.situations=HAND_OVER} chooses situations by a regular expression.
  */
 package barnabas.it.clients;

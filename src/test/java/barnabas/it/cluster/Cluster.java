@@ -92,7 +92,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Three Barnabas brokers with proxies for connections from brokers and clients, not started yet. */
-    static Cluster proxied(String... settings) {
+    public static Cluster proxied(String... settings) {
         Network network = new Network();
         return new Cluster(BarnabasNode.cluster(3, network, List.of(settings)), network, false, null);
     }
@@ -202,7 +202,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** The proxies between the brokers. Only {@link #proxied} clusters have them. */
-    Network network() {
+    public Network network() {
         if (network == null) {
             throw new IllegalStateException("this cluster has no proxies");
         }

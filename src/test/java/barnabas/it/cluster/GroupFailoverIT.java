@@ -18,38 +18,43 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The coordinator dies while a member commits. Acknowledged offsets are kept, and the group continues. */
 @Tag("cluster")
+@Tag("shared-cluster")
 class GroupFailoverIT {
+    @RegisterExtension
+    private static final SharedCluster shared = new SharedCluster();
+
     private static final String TOPIC = "orders";
-    private static final String GROUP = "castle";
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
     private static final int ROUNDS = 3;
 
     /** The longest time without a commit when a coordinator dies. */
     private static final long GAP_MAX_MS = 1500;
 
-    private final Cluster cluster = Cluster.barnabas();
     private final AtomicLong acked = new AtomicLong();
     private final AtomicLong longestGapMs = new AtomicLong();
     private final AtomicBoolean ending = new AtomicBoolean();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final List<Integer> generations = new ArrayList<>();
 
+    private Cluster cluster;
+    private String group;
+
     @AfterEach
     void close() {
         ending.set(true);
-        cluster.close();
     }
 
     /** Commits increasing offsets, each as soon as the previous one is acknowledged. */
     private void commitContinuously(String protocol) {
         try (Consumer<byte[], byte[]> consumer = cluster.clients()
                 .consumer(Map.of(
-                        "group.id", GROUP,
+                        "group.id", group,
                         "group.protocol", protocol,
                         "default.api.timeout.ms", 20_000,
                         "request.timeout.ms", 2000,
@@ -76,7 +81,7 @@ class GroupFailoverIT {
     }
 
     private Node coordinator() throws Exception {
-        return cluster.node(describeGroup(cluster.admin(), GROUP).coordinator().id());
+        return cluster.node(describeGroup(cluster.admin(), group).coordinator().id());
     }
 
     private void awaitAcks(long more) {
@@ -96,7 +101,8 @@ class GroupFailoverIT {
     /** Returns the longest time without a commit of each round, in milliseconds. */
     private List<Long> killCoordinator(String protocol) throws Exception {
         List<Long> gaps = new ArrayList<>();
-        cluster.start();
+        cluster = shared.take();
+        group = "castle-" + protocol;
         cluster.createTopic(TOPIC, 1, Map.of());
         cluster.awaitInSync("__consumer_offsets", Duration.ofSeconds(60));
         Thread member = new Thread(() -> commitContinuously(protocol), "member");
@@ -112,7 +118,7 @@ class GroupFailoverIT {
                     + longestGapMs);
             gaps.add(longestGapMs.get());
             var offset = cluster.admin()
-                    .listConsumerGroupOffsets(GROUP)
+                    .listConsumerGroupOffsets(group)
                     .partitionsToOffsetAndMetadata()
                     .get(20, TimeUnit.SECONDS)
                     .get(PARTITION);

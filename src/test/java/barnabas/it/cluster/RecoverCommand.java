@@ -2,6 +2,7 @@ package barnabas.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.cli.CommandRun;
 import barnabas.it.BrokerProcess;
 import barnabas.testkit.process.Folders;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs {@code barnabas cluster recover} for a stopped broker. */
+/** The commands that an operator runs in a recovery. */
 final class RecoverCommand {
     private static final Path BARNABAS = BrokerProcess.DISTRIBUTION.resolve("bin/barnabas");
 
@@ -47,5 +48,12 @@ final class RecoverCommand {
             }
         }
         return recover(survivor, options.toArray(String[]::new));
+    }
+
+    /** What {@code barnabas doctor} prints when it asks broker 1. */
+    static String doctor(Cluster cluster) {
+        return CommandRun.of("doctor --bootstrap " + cluster.node(1).bootstrap() + " --management "
+                        + cluster.broker(1).management().getAuthority())
+                .out();
     }
 }

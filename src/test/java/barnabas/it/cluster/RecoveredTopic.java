@@ -154,7 +154,9 @@ final class RecoveredTopic {
 
     private boolean hasStoppedUploads() throws IOException, InterruptedException {
         return mayStopUploads
-                && cluster.broker(1).get("/api/topics/" + name() + "/tiering").contains("\"uploadsStopped\":true");
+                && cluster.broker(1)
+                        .get("/api/topics/" + name() + "/tiering")
+                        .contains("\"conflict\":\"other-history\"");
     }
 
     private void switchOff() throws Exception {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
  * compacted. {@code -Drecoveries.seed} chooses another order, and {@code -Drecoveries.steps} a longer run.
  */
 @Tag("cluster")
+@Tag("essential")
 @Timeout(1800)
 class RecoveriesIT {
     private static final long SEED = Long.getLong("recoveries.seed", 1);

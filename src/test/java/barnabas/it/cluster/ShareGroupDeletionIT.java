@@ -16,47 +16,57 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("cluster")
+@Tag("shared-cluster")
 class ShareGroupDeletionIT {
+    @RegisterExtension
+    private static final SharedCluster shared = new SharedCluster();
+
     private static final String OFFSETS = "__consumer_offsets";
+    private static final String PREFIX = "senders-";
     private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
 
     /** Rule Q31. */
     @Test
     void aShareGroupTakesThePositionOfSendingBackWithItWhicheverBrokerHasThat() throws Exception {
-        try (Cluster cluster = Cluster.barnabas("groups.offsets-partitions = 7").start()) {
-            Admin admin = cluster.admin();
-            cluster.createTopic(JOBS.topic(), 1, Map.of());
-            cluster.awaitInSync(OFFSETS, Duration.ofMinutes(1));
-            List<TopicPartitionInfo> coordinators = cluster.describe(OFFSETS).partitions();
-            List<String> groups = List.of(named(coordinators, true), named(coordinators, false));
-            for (String group : groups) {
-                await("the coordinator knows the topic")
-                        .ignoreExceptions()
-                        .untilAsserted(() -> admin.alterShareGroupOffsets(group, Map.of(JOBS, 0L))
-                                .all()
-                                .get());
-                await("the coordinator knows the topic")
-                        .ignoreExceptions()
-                        .untilAsserted(() -> admin.alterConsumerGroupOffsets(
-                                        RedeliveryGroups.of(group), Map.of(JOBS, new OffsetAndMetadata(0)))
-                                .all()
-                                .get());
-            }
-            assertThat(admin.listGroups().all().get()).hasSize(4);
-
-            admin.deleteShareGroups(groups).all().get();
-            assertThat(admin.listGroups().all().get())
-                    .extracting(GroupListing::groupId)
-                    .isEmpty();
+        Cluster cluster = shared.take();
+        Admin admin = cluster.admin();
+        cluster.createTopic(JOBS.topic(), 1, Map.of());
+        cluster.awaitInSync(OFFSETS, Duration.ofMinutes(1));
+        List<TopicPartitionInfo> coordinators = cluster.describe(OFFSETS).partitions();
+        List<String> groups = List.of(named(coordinators, true), named(coordinators, false));
+        for (String group : groups) {
+            await("the coordinator knows the topic")
+                    .ignoreExceptions()
+                    .untilAsserted(() -> admin.alterShareGroupOffsets(group, Map.of(JOBS, 0L))
+                            .all()
+                            .get());
+            await("the coordinator knows the topic")
+                    .ignoreExceptions()
+                    .untilAsserted(() -> admin.alterConsumerGroupOffsets(
+                                    RedeliveryGroups.of(group), Map.of(JOBS, new OffsetAndMetadata(0)))
+                            .all()
+                            .get());
         }
+        assertThat(groupsOfThisTest(admin)).hasSize(4);
+
+        admin.deleteShareGroups(groups).all().get();
+        assertThat(groupsOfThisTest(admin)).isEmpty();
+    }
+
+    private static List<String> groupsOfThisTest(Admin admin) throws Exception {
+        return admin.listGroups().all().get().stream()
+                .map(GroupListing::groupId)
+                .filter(id -> id.contains(PREFIX))
+                .toList();
     }
 
     /** A share group whose position of sending back is on the same broker, or on another one. */
     private static String named(List<TopicPartitionInfo> coordinators, boolean together) {
         return IntStream.range(0, 1000)
-                .mapToObj(number -> "workers-" + number)
+                .mapToObj(number -> PREFIX + number)
                 .filter(group -> (brokerOf(group, coordinators) == brokerOf(RedeliveryGroups.of(group), coordinators))
                         == together)
                 .findFirst()

@@ -25,9 +25,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two share sources on three brokers, while the coordinator and a leader are killed as the sources hold locks. */
+@Tag("shared-cluster")
 class ShareSourceFailoverIT {
+    @RegisterExtension
+    private static final SharedCluster shared = new SharedCluster();
+
     private static final List<Integer> PARTITIONS = List.of(0, 1, 2, 3, 4, 5);
     private static final int ROUND = 120;
 
@@ -43,9 +48,6 @@ class ShareSourceFailoverIT {
 
     @AfterEach
     void close() throws Exception {
-        if (cluster != null) {
-            cluster.close();
-        }
         system.terminate();
         got(system.getWhenTerminated());
     }
@@ -53,7 +55,7 @@ class ShareSourceFailoverIT {
     @Test
     @Tag("cluster")
     void noRecordIsLostOrComesAfterItsConfirmation() throws Exception {
-        cluster = Cluster.barnabas(Jobs.BARNABAS);
+        cluster = shared.take();
         run();
     }
 
@@ -63,12 +65,13 @@ class ShareSourceFailoverIT {
         KafkaNode.assumeInstalled();
         Map<String, String> settings = new HashMap<>(Jobs.KAFKA);
         settings.put("share.coordinator.state.topic.replication.factor", "3");
-        cluster = Cluster.kafka(3, settings);
-        run();
+        try (Cluster kafka = Cluster.kafka(3, settings)) {
+            cluster = kafka.start();
+            run();
+        }
     }
 
     private void run() throws Exception {
-        cluster.start();
         jobs = new Jobs(cluster.clients(), system, "jobs")
                 .create(PARTITIONS.size(), 3, Map.of(Jobs.DELIVERY_LIMIT, "10"));
         cluster.awaitInSync("jobs", Duration.ofMinutes(1));

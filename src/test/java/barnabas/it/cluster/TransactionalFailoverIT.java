@@ -38,13 +38,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Streams with transactions while brokers are killed, and with them partition leaders and coordinators. Each record is
  * processed exactly once, although streams that fail are started again.
  */
 @Tag("cluster")
+@Tag("shared-cluster")
 class TransactionalFailoverIT {
+    @RegisterExtension
+    private static final SharedCluster shared = new SharedCluster();
+
     private static final int PARTITIONS = 4;
 
     private final ActorSystem system = ActorSystem.create(
@@ -66,9 +71,6 @@ class TransactionalFailoverIT {
         feeding = false;
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().get(20, TimeUnit.SECONDS);
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     /** Copies records until the end, and starts again after each failure. */
@@ -140,20 +142,22 @@ class TransactionalFailoverIT {
     @Tag("kafka")
     void killedBrokersOfApacheKafkaRepeatAndLoseNothing() throws Exception {
         KafkaNode.assumeInstalled();
-        cluster = Cluster.kafka(
-                3, Map.of("offsets.topic.num.partitions", "4", "transaction.state.log.num.partitions", "4"));
-        assertThatKilledBrokersRepeatAndLoseNothing();
+        Map<String, String> settings =
+                Map.of("offsets.topic.num.partitions", "4", "transaction.state.log.num.partitions", "4");
+        try (Cluster kafka = Cluster.kafka(3, settings)) {
+            cluster = kafka.start();
+            assertThatKilledBrokersRepeatAndLoseNothing();
+        }
     }
 
     @Test
     @Timeout(400)
     void killedBrokersRepeatAndLoseNothing() throws Exception {
-        cluster = Cluster.barnabas();
+        cluster = shared.take();
         assertThatKilledBrokersRepeatAndLoseNothing();
     }
 
     private void assertThatKilledBrokersRepeatAndLoseNothing() throws Exception {
-        cluster.start();
         cluster.createTopic("in", PARTITIONS, Map.of());
         cluster.createTopic("out", PARTITIONS, Map.of());
         Thread feeder = feed();

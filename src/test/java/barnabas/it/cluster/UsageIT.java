@@ -17,23 +17,22 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jsoup.Jsoup;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Rule W2 on real brokers: broker 1 shows the figures of topics that only brokers 2 and 3 have. */
 @Tag("cluster")
+@Tag("shared-cluster")
 class UsageIT {
+    @RegisterExtension
+    private static final SharedCluster shared = new SharedCluster();
+
     private static final int RECORDS = 100;
     private static final int RECORD_BYTES = 1000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Cluster cluster = Cluster.barnabas();
-
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
+    private Cluster cluster;
 
     private JsonNode api(String path) throws Exception {
         return JSON.readTree(cluster.broker(1).get("/api/" + path));
@@ -69,7 +68,7 @@ class UsageIT {
 
     @Test
     void aBrokerShowsTopicsThatItDoesNotHaveAndNamesABrokerThatIsPaused() throws Exception {
-        cluster.start();
+        cluster = shared.take();
         Map<Integer, List<Integer>> elsewhere = Map.of(0, List.of(2), 1, List.of(3));
         cluster.admin()
                 .createTopics(List.of(new NewTopic("orders", elsewhere), new NewTopic("jobs", elsewhere)))
@@ -103,5 +102,6 @@ class UsageIT {
         });
         assertThat(Jsoup.parse(cluster.broker(1).get("/topics")).text())
                 .contains("No response from broker 3", "orders 2 1 ≥ 50");
+        cluster.node(3).kill();
     }
 }

@@ -3,8 +3,8 @@ package barnabas.it.ecosystem;
 import barnabas.it.Clients;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
+import barnabas.it.cluster.SharedCluster;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -17,14 +17,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** Three brokers for the test classes of this package. They start with the first class and stop after the last one. */
 final class Brokers implements BeforeAllCallback {
     private static final Duration IN_SYNC_MAX = Duration.ofSeconds(60);
-
-    /** Stops the brokers when JUnit closes its root context. */
-    private record Running(Cluster cluster) implements AutoCloseable {
-        @Override
-        public void close() {
-            cluster.close();
-        }
-    }
 
     /** The time in which a broker is dead. Its end is the broker's restart. */
     final class Outage implements AutoCloseable {
@@ -47,22 +39,8 @@ final class Brokers implements BeforeAllCallback {
     private Cluster cluster;
 
     @Override
-    public void beforeAll(ExtensionContext context) {
-        cluster = context.getRoot()
-                .getStore(ExtensionContext.Namespace.create(Brokers.class))
-                .getOrComputeIfAbsent(Running.class, key -> start(), Running.class)
-                .cluster();
-    }
-
-    private static Running start() {
-        Cluster cluster = Cluster.barnabas();
-        try {
-            cluster.start();
-        } catch (IOException e) {
-            cluster.close();
-            throw new UncheckedIOException(e);
-        }
-        return new Running(cluster);
+    public void beforeAll(ExtensionContext context) throws IOException {
+        cluster = SharedCluster.of(context, List.of());
     }
 
     /** The addresses of all brokers, separated by commas. */

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * request refused.
  */
 @Tag("cluster")
+@Tag("essential")
 @Timeout(900)
 class RollingUpgradeIT {
     private static final String OLDEST = "6219a62";
