@@ -21,6 +21,8 @@ public final class MetadataCache {
     /** When the new topics were created. */
     private final Map<Uuid, Long> createdNanos = new ConcurrentHashMap<>();
 
+    private final Map<Uuid, Long> partitionsAddedNanos = new ConcurrentHashMap<>();
+
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
     public MetadataImage image() {
@@ -39,6 +41,19 @@ public final class MetadataCache {
         // This comes BEFORE the image, so that readers who find the topic there also find that it is new.
         created.forEach(topic -> createdNanos.put(topic, now));
         image = newer;
+    }
+
+    /** Call this BEFORE the image with the added partitions is published. */
+    public void markPartitionsAdded(Collection<Uuid> topics) {
+        long now = System.nanoTime();
+        partitionsAddedNanos.values().removeIf(at -> now - at > NEW_FOR.toNanos());
+        topics.forEach(topic -> partitionsAddedNanos.put(topic, now));
+    }
+
+    /** Whether a topic is new, or has got further partitions so recently that they may not have leaders yet. */
+    public boolean hasNewPartitions(Uuid topic) {
+        Long at = partitionsAddedNanos.get(topic);
+        return isNew(topic) || (at != null && System.nanoTime() - at <= NEW_FOR.toNanos());
     }
 
     /** Whether a topic was created so recently that it may not have leaders yet. */

@@ -23,11 +23,19 @@ final class Replication {
                 || follower.mode() == Progress.Mode.STREAMING
                 || reply.requestedOffset() == follower.next()
                 || reply.requestedOffset() == reply.hint().endOffset()) {
-            follower.onMismatch(reply, estimateMatch(reply.hint()), session);
+            follower.onMismatch(reply, Math.max(estimateMatch(reply.hint()), lowestProbe(reply)), session);
         }
         if (needsReset(follower, reply)) {
             sendReset(follower);
         }
+    }
+
+    /**
+     * A1: a follower cannot compare anything below its local start. If the logs differ there already, as after a majority
+     * has lost committed records, only a probe at this start shows it the contradiction.
+     */
+    private long lowestProbe(Message.AppendReply reply) {
+        return Math.min(reply.starts().localStart(), state.log.written());
     }
 
     /** The offset up to which both logs may agree, according to the follower's own estimate (KIP-595). */

@@ -130,7 +130,7 @@ final class Tiering {
         return new LogOffsets(
                 node.starts().logStart(),
                 node.starts().localStart(),
-                readers.status().highWatermark());
+                readers.published().lastStableOffset());
     }
 
     private void beginNext(RemotePartition leading, ReplicaStatus status) {

@@ -46,6 +46,10 @@ record ImageFollowers(
     @Override
     public void applied(MetadataImage image, List<MetadataRecord> records, long reached) {
         MetadataImage before = cache.image();
+        cache.markPartitionsAdded(records.stream()
+                .filter(MetadataRecord.PartitionsAdded.class::isInstance)
+                .map(record -> ((MetadataRecord.PartitionsAdded) record).topicId())
+                .toList());
         cache.publish(
                 image,
                 records.stream()

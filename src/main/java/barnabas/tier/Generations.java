@@ -42,7 +42,7 @@ final class Generations {
     private boolean mayBeCopy(RemoteSegment segment) {
         LogOffsets log = list.offsets();
         return segment.endOffset() > log.localStart()
-                && log.hasCommitted(segment.end(), epochs)
+                && log.hasStable(segment.end(), epochs)
                 && !ofLostHistory.contains(segment.name());
     }
 

@@ -47,14 +47,14 @@ public record RemoteLog(List<RemoteSegment> segments) {
                 .thenComparingInt(way -> -way.last().uploaderEpoch());
     }
 
-    /** The path that joins a leader's log, and reaches farthest into its committed part. */
+    /** The path that joins a leader's log, and reaches farthest below its last stable offset. */
     static RemoteLog ofLeader(List<RemoteSegment> listed, LeaderEpochs epochs, LogOffsets log) {
         Position end = epochs.at(log.localStart());
         NavigableMap<Position, Way> ways = ways(throughLocalStart(listed, end), log.logStart());
         for (Map.Entry<Position, Way> way : ways.entrySet()) {
             long offset = way.getKey().endOffset();
             if (offset > end.endOffset()
-                    && log.hasCommitted(way.getKey(), epochs)
+                    && log.hasStable(way.getKey(), epochs)
                     && way.getValue().fromOffset() <= log.localStart()) {
                 end = way.getKey();
             }

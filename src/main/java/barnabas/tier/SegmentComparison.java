@@ -1,5 +1,7 @@
 package barnabas.tier;
 
+import barnabas.log.AbortedBatches;
+import barnabas.log.AbortedTransaction;
 import barnabas.log.LogView;
 import barnabas.records.BatchHeader;
 import barnabas.records.RecordBatches;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
@@ -21,6 +24,12 @@ final class SegmentComparison {
         /** Compaction changes the size, and two histories differ from their fork to their ends. */
         SIZE_AND_LAST_BLOCK,
         ALL_BLOCKS
+    }
+
+    /** The batches that both copies have. */
+    @FunctionalInterface
+    private interface Headers {
+        List<BatchHeader> read() throws IOException;
     }
 
     private final RemoteReader reader;
@@ -40,7 +49,8 @@ final class SegmentComparison {
     Difference withLog(RemoteSegment segment, LogView log, Depth depth) throws IOException {
         long from = Math.max(segment.baseOffset(), log.startOffset());
         long to = Math.min(segment.endOffset(), log.endOffset());
-        List<Footer.Block> blocks = reader.footer(segment).blocks().stream()
+        Footer footer = reader.footer(segment);
+        List<Footer.Block> blocks = footer.blocks().stream()
                 .filter(block -> block.endOffset() > from && block.firstOffset() < to)
                 .toList();
         boolean isAllLocal = from == segment.baseOffset() && to == segment.endOffset();
@@ -56,7 +66,10 @@ final class SegmentComparison {
                         Difference.between(headers(log, first, end), headers(segment, block, first, end)));
             }
         }
-        return worst;
+        return worst != Difference.NONE
+                ? worst
+                : ofOutcomes(
+                        footer.aborted(), log.abortedTransactions(from, to), from, to, () -> headers(log, from, to));
     }
 
     /** Compares the last block that two overlapping segments share. One that cannot be read shows no difference. */
@@ -83,16 +96,68 @@ final class SegmentComparison {
             return Difference.EPOCH;
         }
         try {
-            Footer.Block ofOne = reader.footer(one).blockAt(end - 1);
-            Footer.Block ofOther = reader.footer(other).blockAt(end - 1);
-            if (ofOne.crc() == ofOther.crc() && ofOne.bytes() == ofOther.bytes()) {
-                return Difference.NONE;
-            }
-            long first = Math.max(ofOne.firstOffset(), ofOther.firstOffset());
-            return Difference.between(headers(one, ofOne, first, end), headers(other, ofOther, first, end));
+            Footer ofShorter = reader.footer(shorter);
+            Footer ofLonger = reader.footer(longer);
+            long from = Math.max(one.baseOffset(), other.baseOffset());
+            Headers shared = () -> {
+                Set<BatchHeader> inLonger = Set.copyOf(headers(longer, ofLonger, from, end));
+                return headers(shorter, ofShorter, from, end).stream()
+                        .filter(inLonger::contains)
+                        .toList();
+            };
+            return ofOutcomes(ofShorter.aborted(), ofLonger.aborted(), from, end, shared)
+                    .orWorse(ofBlocks(shorter, ofShorter.blockAt(end - 1), longer, ofLonger.blockAt(end - 1)));
         } catch (RemoteDamageException reportedByItsReaders) {
             return Difference.NONE;
         }
+    }
+
+    /** @param ofShorter ends where the comparison ends */
+    private Difference ofBlocks(
+            RemoteSegment shorter, Footer.Block ofShorter, RemoteSegment longer, Footer.Block ofLonger)
+            throws IOException {
+        if (ofShorter.crc() == ofLonger.crc() && ofShorter.bytes() == ofLonger.bytes()) {
+            return Difference.NONE;
+        }
+        long from = Math.max(ofShorter.firstOffset(), ofLonger.firstOffset());
+        long to = ofShorter.endOffset();
+        return Difference.between(headers(shorter, ofShorter, from, to), headers(longer, ofLonger, from, to));
+    }
+
+    /**
+     * Two histories can have the same batches, and end their transaction differently behind them. Readers go by the
+     * footer then. The lists alone can also differ in transactions that have no batch between these offsets.
+     */
+    private static Difference ofOutcomes(
+            List<AbortedTransaction> one, List<AbortedTransaction> other, long from, long to, Headers shared)
+            throws IOException {
+        if (beginnings(one, from, to).equals(beginnings(other, from, to))) {
+            return Difference.NONE;
+        }
+        AbortedBatches ofOne = new AbortedBatches(one);
+        AbortedBatches ofOther = new AbortedBatches(other);
+        return shared.read().stream()
+                        .anyMatch(batch -> !batch.hasGaps() && ofOne.contains(batch) != ofOther.contains(batch))
+                ? Difference.BYTES
+                : Difference.NONE;
+    }
+
+    /** The first offsets of the transactions that reach into a range. */
+    private static Set<Long> beginnings(List<AbortedTransaction> aborted, long from, long to) {
+        return aborted.stream()
+                .filter(each -> each.firstOffset() < to && each.lastOffset() >= from)
+                .map(AbortedTransaction::firstOffset)
+                .collect(Collectors.toSet());
+    }
+
+    private List<BatchHeader> headers(RemoteSegment segment, Footer footer, long from, long to) throws IOException {
+        List<BatchHeader> headers = new ArrayList<>();
+        for (Footer.Block block : footer.blocks()) {
+            if (block.endOffset() > from && block.firstOffset() < to) {
+                headers.addAll(headers(segment, block, from, to));
+            }
+        }
+        return headers;
     }
 
     private static int checksum(LogView log, long from, long to) throws IOException {

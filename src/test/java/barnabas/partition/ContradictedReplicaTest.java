@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,13 +22,15 @@ class ContradictedReplicaTest extends ThreeReplicas {
     private ReplicaHost left;
     private byte[] committed;
 
-    @BeforeEach
-    void aMajorityLosesCommittedRecords() throws IOException {
+    private void aMajorityLosesCommittedRecords(long deletedBelow) {
         ReplicaHost first = leader();
         for (int i = 0; i < 5; i++) {
             commit(first, "value " + i);
         }
         awaitHighWatermark(5);
+        ReplicaHost.result(replicas.get(first).deleteRecords(deletedBelow).toCompletableFuture());
+        await("all replicas have deleted them").until(() -> replicas.values().stream()
+                .allMatch(replica -> replica.snapshot().logStartOffset() >= deletedBelow));
         left = followers(first).get(0);
         hosts.forEach(host -> host.stop(actors.get(host)));
         committed = segments(left);
@@ -63,6 +64,7 @@ class ContradictedReplicaTest extends ThreeReplicas {
 
     @Test
     void aContradictedReplicaKeepsItsRecordsAndStaysOfflineAfterRestarts() throws IOException {
+        aMajorityLosesCommittedRecords(0);
         startLeft();
         awaitOffline();
         left.stop(actors.get(left));
@@ -93,6 +95,7 @@ class ContradictedReplicaTest extends ThreeReplicas {
 
     @Test
     void aContradictionIsRecordedAsSoonAsTheDiskHasRoom() throws IOException {
+        aMajorityLosesCommittedRecords(0);
         startLeftWithAFullDisk();
         left.stateLog.heal();
         await("it is recorded").until(() -> left.storage.isContradicted());
@@ -101,6 +104,7 @@ class ContradictedReplicaTest extends ThreeReplicas {
 
     @Test
     void aContradictionIsRecordedBeforeTheReplicaStops() {
+        aMajorityLosesCommittedRecords(0);
         startLeftWithAFullDisk();
         left.stateLog.heal();
         left.stop(actors.get(left));
@@ -109,6 +113,7 @@ class ContradictedReplicaTest extends ThreeReplicas {
 
     @Test
     void aContradictedReplicaFollowsAgainAfterAnOperatorHasDiscardedItsRecords() throws IOException {
+        aMajorityLosesCommittedRecords(0);
         startLeft();
         awaitOffline();
         left.stop(actors.get(left));
@@ -121,6 +126,7 @@ class ContradictedReplicaTest extends ThreeReplicas {
 
     @Test
     void aContradictedReplicaRefusesBatches() {
+        aMajorityLosesCommittedRecords(0);
         startLeft();
         awaitOffline();
         ByteBuffer batch = Batches.of("refused");
@@ -131,5 +137,16 @@ class ContradictedReplicaTest extends ThreeReplicas {
                         batch, BatchHeader.read(batch, 0), (short) -1, 1000, Sender.WithoutTransactions.OTHER, reply));
 
         assertThat(ReplicaHost.result(reply).error()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
+    }
+
+    /** Its votes would pass its start on to the next leader, which would delete the new records below it. */
+    @Test
+    void aReplicaThatHasDeletedTheContradictedRecordsGoesOfflineToo() {
+        aMajorityLosesCommittedRecords(4);
+        commit(leader, "two", "three", "four", "five", "six");
+
+        startLeft();
+
+        awaitOffline();
     }
 }

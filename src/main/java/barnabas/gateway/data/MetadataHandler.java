@@ -178,7 +178,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     }
 
     /**
-     * Answers as soon as new topics have leaders. In Kafka, the controller names the leaders when it creates the topic.
+     * Answers as soon as new partitions have leaders. In Kafka, the controller names the leaders when it creates the topic.
      * Here the partitions elect them some milliseconds later, and a client that finds none asks again only after its
      * back-off.
      *
@@ -195,7 +195,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         long partitions = 0;
         for (MetadataRequestTopic asked : request.body().topics()) {
             TopicImage topic = find(image, asked);
-            if (topic != null && metadata.isNew(topic.id())) {
+            if (topic != null && metadata.hasNewPartitions(topic.id())) {
                 int count = topic.partitions().size();
                 newTopics.add(new CreatedTopic(topic.name(), Outcome.DONE, topic.id(), count, -1, Map.of()));
             } else if (topic != null) {

@@ -1,5 +1,6 @@
 package barnabas.gateway.groups;
 
+import barnabas.broker.Leaders;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
@@ -7,6 +8,7 @@ import barnabas.gateway.Reply;
 import barnabas.group.GroupRequest;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
+import barnabas.model.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +47,7 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
     public void handle(ApiRequest<OffsetCommitRequestData> request, Reply<OffsetCommitResponseData> reply) {
         MetadataImage image = context.metadata().image();
         boolean byId = request.version() >= TOPIC_IDS_SINCE;
+        boolean isOfMember = request.body().generationIdOrMemberEpoch() >= 0;
         OffsetCommitRequestData known = request.body().duplicate().setTopics(new ArrayList<>());
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         for (OffsetCommitRequestTopic topic : request.body().topics()) {
@@ -55,6 +58,9 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
             List<OffsetCommitRequestPartition> toCommit = new ArrayList<>();
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
                 if (existing != null && existing.partition(partition.partitionIndex()) != null) {
+                    if (!byId && isOfMember && mayBeOfDeletedTopic(existing, partition)) {
+                        partition.setCommittedLeaderEpoch(Position.NO_EPOCH);
+                    }
                     toCommit.add(partition);
                 }
             }
@@ -76,6 +82,17 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
                         .thenApply(OffsetCommitResponseData.class::cast),
                 committed -> mergeErrors(response, committed),
                 reply);
+    }
+
+    /**
+     * A member may commit its position in a deleted topic when a new one has the name. With that position's leader epoch,
+     * Java's consumer would ignore the new topic's leaders for good, or skip its first records. Without an epoch, it only
+     * does not check for a truncation.
+     */
+    private boolean mayBeOfDeletedTopic(TopicImage topic, OffsetCommitRequestPartition partition) {
+        Leaders.Leader leader = context.leaders().leader(topic, partition.partitionIndex());
+        return context.metadata().isNew(topic.id())
+                || (leader != null && partition.committedLeaderEpoch() > leader.epoch());
     }
 
     private static OffsetCommitResponseTopic defaultErrors(

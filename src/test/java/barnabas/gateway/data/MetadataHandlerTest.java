@@ -72,6 +72,20 @@ class MetadataHandlerTest {
         assertThat(answered).containsExactly(1);
     }
 
+    /** After a partition without a leader, @platformatic/kafka repeats its batch behind later ones. */
+    @Test
+    void metadataOfATopicWithAddedPartitionsWaitsForTheirLeaders() {
+        leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 1, 1);
+        metadata.markPartitionsAdded(List.of(ORDERS));
+        metadata.publish(
+                image.replay(new MetadataRecord.PartitionsAdded(ORDERS, List.of(new PartitionImage(1, List.of(ONE))))));
+        ask();
+        assertThat(answered).isEmpty();
+        leaders.leads(new PartitionId("orders", 1, ORDERS), 1, 1, 1);
+        steps.remove().run();
+        assertThat(answered).containsExactly(1);
+    }
+
     @Test
     void metadataOfANewTopicWithoutALeaderIsSentAfterAWhile() {
         metadata.publish(image, List.of(ORDERS));

@@ -66,6 +66,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All versions of the group APIs, on the wire. */
@@ -92,15 +93,12 @@ class GroupProtocolTest {
         KIT.spawn(MemoryCoordinator.create(partition, GroupSettings.DEFAULTS, running, cache, replicas));
         Awaitility.await("the coordinator is ready")
                 .until(() -> !running.partitions().isEmpty());
+        FakeLeaders leaders = new FakeLeaders(SELF, replicas);
+        leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 3, 1);
         broker = new TestBroker(
                 TestBroker.LIMITS,
-                GroupHandlers.create(new GroupContext(
-                        cache,
-                        new FakeLeaders(SELF, replicas),
-                        coordinators,
-                        new NoShareLeaders(),
-                        image -> {},
-                        Set.of())));
+                GroupHandlers.create(
+                        new GroupContext(cache, leaders, coordinators, new NoShareLeaders(), image -> {}, Set.of())));
     }
 
     @AfterAll
@@ -338,5 +336,41 @@ class GroupProtocolTest {
                 new FindCoordinatorRequestData().setKeyType((byte) 2).setCoordinatorKeys(List.of("g:t:0")),
                 new FindCoordinatorResponseData());
         assertThat(share.coordinators().get(0).errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());
+    }
+
+    /** The leader of the topic has the epoch 3. A later one can only be of a deleted topic with that name. */
+    @ParameterizedTest
+    @CsvSource({"3, 3", "4, -1"})
+    void theCommitOfAMemberLosesALeaderEpochThatThePartitionHasNotReached(int committed, int fetched) {
+        String group = "epoch-" + committed;
+        String member = join(group, 9).memberId();
+        ask(
+                5,
+                new SyncGroupRequestData().setGroupId(group).setMemberId(member).setGenerationId(1),
+                new SyncGroupResponseData());
+        var topic = new OffsetCommitRequestTopic()
+                .setName("orders")
+                .setPartitions(List.of(
+                        new OffsetCommitRequestPartition().setCommittedOffset(4).setCommittedLeaderEpoch(committed)));
+
+        ask(
+                9,
+                new OffsetCommitRequestData()
+                        .setGroupId(group)
+                        .setMemberId(member)
+                        .setGenerationIdOrMemberEpoch(1)
+                        .setTopics(List.of(topic)),
+                new OffsetCommitResponseData());
+
+        var offset = ask(
+                        7,
+                        new OffsetFetchRequestData().setGroupId(group).setTopics(null),
+                        new OffsetFetchResponseData())
+                .topics()
+                .get(0)
+                .partitions()
+                .get(0);
+        assertThat(offset.committedOffset()).isEqualTo(4);
+        assertThat(offset.committedLeaderEpoch()).isEqualTo(fetched);
     }
 }

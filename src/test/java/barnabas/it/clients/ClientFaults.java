@@ -2,21 +2,45 @@ package barnabas.it.clients;
 
 import java.util.Set;
 
-/** The cases that a client also fails on Apache Kafka. {@code docs/reference/compatibility.md} lists them. */
+/** What goes wrong for a client on Apache Kafka too. {@code docs/reference/compatibility.md} has the causes. */
 final class ClientFaults {
+    private static final Set<Finding> NONE = Set.of();
+    private static final Set<Finding> ANY = Set.of(Finding.values());
+
     private ClientFaults() {}
 
-    /** @param role the name of a producer, or {@link Trial#CONSUMER} */
-    static boolean failsOnKafka(Library library, Situation situation, String role) {
-        boolean overlaps = role.endsWith("overlapping");
+    /**
+     * The findings that are not asserted.
+     *
+     * @param role the name of a producer, or {@link Trial#CONSUMER}
+     */
+    static Set<Finding> of(Library library, Situation situation, String role) {
+        return role.equals(Trial.CONSUMER)
+                ? ofConsumer(library, situation)
+                : ofProducer(library, situation, role.endsWith("overlapping"));
+    }
+
+    private static Set<Finding> ofProducer(Library library, Situation situation, boolean overlaps) {
         boolean leaderChanges = situation == Situation.HAND_OVER || situation == Situation.KILLED_LEADER;
         return switch (library) {
-            case JAVA, LIBRDKAFKA, KAFKA_PYTHON -> false;
-            case KAFKAJS -> overlaps || (situation == Situation.KILLED_LEADER && !role.equals(Trial.CONSUMER));
-            case PLATFORMATIC -> role.equals(Trial.CONSUMER)
-                    ? Set.of(Situation.TOPIC_CREATED_AGAIN, Situation.ADDED_PARTITIONS, Situation.KILLED_LEADER)
-                            .contains(situation)
-                    : overlaps && leaderChanges;
+            case JAVA -> overlaps && situation == Situation.TOPIC_CREATED_AGAIN ? Set.of(Finding.STALLED) : NONE;
+            case LIBRDKAFKA, KAFKA_PYTHON -> NONE;
+            case KAFKAJS -> leaderChanges ? ANY : overlaps ? Set.of(Finding.REORDERED) : NONE;
+            case PLATFORMATIC -> leaderChanges && overlaps
+                    ? ANY
+                    : situation == Situation.HAND_OVER ? Set.of(Finding.STALLED) : NONE;
         };
+    }
+
+    private static Set<Finding> ofConsumer(Library library, Situation situation) {
+        boolean stalls =
+                switch (library) {
+                    case JAVA, LIBRDKAFKA -> situation == Situation.TOPIC_CREATED_AGAIN;
+                    case KAFKA_PYTHON, KAFKAJS -> false;
+                    case PLATFORMATIC -> Set.of(
+                                    Situation.TOPIC_CREATED_AGAIN, Situation.ADDED_PARTITIONS, Situation.KILLED_LEADER)
+                            .contains(situation);
+                };
+        return stalls ? Set.of(Finding.STALLED) : NONE;
     }
 }

@@ -88,8 +88,8 @@ abstract class OtherClientsContract {
         results.forEach(result -> System.out.println("RESULT " + situation + " "
                 + result.client().library().label() + " " + result.role() + " " + result.findings()));
         List<Trial.Result> failures = results.stream()
-                .filter(result -> !result.findings().isEmpty()
-                        && !ClientFaults.failsOnKafka(result.client().library(), situation, result.role()))
+                .filter(result -> !ClientFaults.of(result.client().library(), situation, result.role())
+                        .containsAll(result.findings()))
                 .toList();
         failures.stream().map(Trial.Result::client).distinct().forEach(client -> System.out.println(client.remarks()));
         assertThat(failures)
@@ -122,9 +122,10 @@ abstract class OtherClientsContract {
                         .get();
             }
             case HAND_OVER -> {
-                preferNextLeaders();
                 trial.beginFurtherRecords();
-                awaitLeaders(1);
+                for (int partition = 0; partition < PARTITIONS; partition++) {
+                    handOver(partition);
+                }
             }
             case KILLED_LEADER -> {
                 trial.beginFurtherRecords();
@@ -149,7 +150,9 @@ abstract class OtherClientsContract {
                             == null);
         }
         awaitInSync();
-        awaitLeaders(0);
+        IntStream.range(0, PARTITIONS)
+                .forEach(partition ->
+                        awaitLeader(partition, replicasFrom(partition).get(0)));
     }
 
     private static List<Integer> replicasFrom(int first) {
@@ -163,24 +166,24 @@ abstract class OtherClientsContract {
         topics.forEach(topic -> cluster.awaitInSync(topic, IN_SYNC_MAX));
     }
 
-    private void preferNextLeaders() throws Exception {
+    /** Moves the leadership of this partition of each topic to its next replica. */
+    private void handOver(int partition) throws Exception {
+        List<Integer> replicas = replicasFrom(partition + 1);
         cluster.admin()
-                .alterPartitionReassignments(partitions().stream()
+                .alterPartitionReassignments(topics.stream()
                         .collect(Collectors.toMap(
-                                Function.identity(),
-                                each -> Optional.of(new NewPartitionReassignment(replicasFrom(each.partition() + 1))))))
+                                topic -> new TopicPartition(topic, partition),
+                                topic -> Optional.of(new NewPartitionReassignment(replicas)))))
                 .all()
                 .get();
+        awaitLeader(partition, replicas.get(0));
     }
 
-    /** Asks for elections until the leaders have moved on by so many brokers. */
-    private void awaitLeaders(int shift) {
+    private void awaitLeader(int partition, int preferred) {
         await("the preferred replicas lead").pollDelay(Duration.ZERO).until(() -> {
             cluster.electPreferredLeaders();
-            return partitions().stream()
-                    .allMatch(each ->
-                            cluster.leader(each.topic(), each.partition()).id()
-                                    == replicasFrom(each.partition() + shift).get(0));
+            return topics.stream()
+                    .allMatch(topic -> cluster.leader(topic, partition).id() == preferred);
         });
     }
 
@@ -191,6 +194,8 @@ abstract class OtherClientsContract {
     }
 
     private void createTopicsAgain(Trial trial) throws Exception {
+        // As in any topic that has lived for a while, so that its leader epochs are above those of the new one.
+        handOver(0);
         trial.advanceConsumers(PARTITIONS);
         cluster.admin().deleteTopics(topics).all().get();
         createTopics();

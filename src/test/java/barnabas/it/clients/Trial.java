@@ -30,7 +30,7 @@ final class Trial implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** For the cases that fail on Apache Kafka, after all others have ended. Some of them never end. */
-    private static final Duration FURTHER_PATIENCE = Duration.ofSeconds(6);
+    private static final Duration FURTHER_PATIENCE = Duration.ofSeconds(3);
 
     /** @param role the name of a producer, or {@link #CONSUMER} */
     record Result(ContractClient client, String role, Set<Finding> findings) {}
@@ -113,8 +113,8 @@ final class Trial implements AutoCloseable {
     }
 
     private void waitFor(List<String> roles, BiPredicate<ContractClient, String> isDone) throws InterruptedException {
-        BiPredicate<ContractClient, String> isExcused =
-                (client, role) -> ClientFaults.failsOnKafka(client.library(), situation, role);
+        BiPredicate<ContractClient, String> isExcused = (client, role) ->
+                ClientFaults.of(client.library(), situation, role).contains(Finding.STALLED);
         waitUntil(PATIENCE, () -> holdsForAll(roles, isExcused.or(isDone)));
         if (reportsAll) {
             waitUntil(FURTHER_PATIENCE, () -> holdsForAll(roles, isDone));

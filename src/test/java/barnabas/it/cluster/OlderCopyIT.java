@@ -46,7 +46,11 @@ class OlderCopyIT {
 
     @BeforeEach
     void create() {
-        cluster = Cluster.barnabas(1, "tiering.store = \"" + store + "\"", "log.retention-check-interval = 200ms");
+        cluster = Cluster.barnabas(
+                1,
+                "tiering.store = \"" + store + "\"",
+                "log.retention-check-interval = 200ms",
+                "transactions.partitions = 1");
         broker = cluster.node(1);
     }
 
@@ -137,6 +141,8 @@ class OlderCopyIT {
         cluster.broker(1).from(Version.release("0.2.0").distribution());
         uploadRecordsAndLoseThem();
         broker.start();
+        // While its log is short, that release overlooks the lost history, and uploads the newer one beside it.
+        moveIntoTheStore();
         write(NEWER);
         moveIntoTheStore();
         assertThat(broker.terminate()).isZero();
@@ -204,5 +210,40 @@ class OlderCopyIT {
         for (String line : lines) {
             Files.delete(store.resolve(line.substring(line.indexOf(": ") + 2)));
         }
+    }
+
+    /** The segment with the records is the same in both histories, and the markers come behind it. */
+    @Test
+    void aTransactionThatOnlyTheLostHistoryHasCommittedStaysAborted() throws Exception {
+        cluster.start();
+        cluster.createTopic(TOPIC, 1, Map.of());
+        cluster.tier(TOPIC, Duration.ofMillis(50));
+        try (Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of("transactional.id", "shop"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(TOPIC, "in doubt".getBytes(UTF_8)))
+                    .get();
+            await("the segment is closed")
+                    .until(() -> cluster.broker(1).segments(TOPIC, 0).size() > 1);
+            assertThat(broker.terminate()).isZero();
+            DataCopies.copy(broker.dataDir(), folder.resolve("copy"));
+            broker.start();
+            producer.commitTransaction();
+        }
+        write(List.of("lost"));
+        cluster.awaitOnlyInStore(TOPIC);
+        putTheCopyBack();
+        assertThat(recover(broker, "--unsafe", "--yes").exitCode()).isZero();
+        broker.start();
+
+        try (Producer<byte[], byte[]> successor = cluster.clients().producer(Map.of("transactional.id", "shop"))) {
+            successor.initTransactions();
+        }
+        write(List.of("newer"));
+        cluster.awaitOnlyInStore(TOPIC);
+
+        assertThat(read(TOPIC)).containsExactly("newer");
+        restore("lost", " --history 1").succeeded();
+        assertThat(read("lost")).containsExactly("in doubt", "lost");
     }
 }

@@ -218,10 +218,13 @@ class RecoveryProceduresIT {
         use.restartProducer();
         for (int i = 0; i < 3; i++) {
             use.write();
+            use.work();
         }
         cluster.node(3).launch();
-        await("broker 3 finds the contradiction")
-                .until(() -> cluster.node(3).log().contains("barnabas cluster recover"));
+        await("broker 3 finds the contradictions")
+                .untilAsserted(() -> assertThat(cluster.node(3).log())
+                        .contains("partition=jobs-0 stays offline", "partition=__transaction_state-0 stays offline")
+                        .containsPattern("partition=__consumer_offsets-. stays offline"));
         cluster.node(3).kill();
         return lost;
     }
