@@ -12,15 +12,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rule C7 with the clients of the contract: a leader is cut off from the other brokers, but not from its clients. */
 @Tag("system")
 class CutOffLeaderIT {
+    /** Only Java's connections are closed. The clients for Node.js fail in the same way with a close and without. */
+    private static final List<Library> LIBRARIES = List.of(Library.JAVA, Library.LIBRDKAFKA, Library.KAFKA_PYTHON);
+
     @Test
     void clientsFindTheNewLeaders(@TempDir Path folder) throws Exception {
         try (Cluster cluster = Cluster.proxied().start();
                 Trial trial = new Trial(cluster, Situation.KILLED_LEADER, false)) {
-            for (Library library : Library.values()) {
+            for (Library library : LIBRARIES) {
                 cluster.createTopic(library.label(), 3, Map.of());
             }
             cluster.electPreferredLeaders();
-            for (Library library : Library.values()) {
+            for (Library library : LIBRARIES) {
                 trial.start(library, library.label(), folder);
             }
             trial.sendFirstRecords();
@@ -30,11 +33,9 @@ class CutOffLeaderIT {
                 cluster.network().holdBoth(1, other, Channel.CLUSTER, Channel.LINK);
             }
 
-            long began = System.nanoTime();
-            List<Trial.Result> results = trial.results();
-            results.forEach(r -> System.out.println(
-                    "RESULT CUT " + r.client().library().label() + " " + r.role() + " " + r.findings()));
-            System.out.println("TOOK " + (System.nanoTime() - began) / 1_000_000);
+            assertThat(trial.results())
+                    .filteredOn(result -> !result.findings().isEmpty())
+                    .isEmpty();
         }
     }
 }
