@@ -1,5 +1,7 @@
 package barnabas.it.clients;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import barnabas.it.cluster.Cluster;
 import barnabas.testkit.network.Channel;
 import java.nio.file.Path;
