@@ -67,12 +67,12 @@ abstract class OtherClientsContract {
     @MethodSource("situations")
     void noClientLosesRepeatsOrReordersRecords(Situation situation, int run, @TempDir Path folder) throws Exception {
         topics = Stream.of(Library.values())
-                .map(library -> library.label() + "-" + situation.ordinal() + "-" + run)
+                .map(library -> topicOf(library, situation, run))
                 .toList();
         createTopics();
         try (Trial trial = new Trial(cluster, situation, RUNS > 1)) {
             for (Library library : Library.values()) {
-                trial.start(library, topics.get(library.ordinal()), folder);
+                trial.start(library, topicOf(library, situation, run), folder);
             }
             trial.sendFirstRecords();
             sendFurtherRecords(situation, trial);
@@ -82,6 +82,10 @@ abstract class OtherClientsContract {
             awaitInSync();
             cluster.admin().deleteTopics(topics).all().get();
         }
+    }
+
+    private static String topicOf(Library library, Situation situation, int run) {
+        return library.label() + "-" + situation.name().replace('_', '-') + "-" + run;
     }
 
     private static void check(Situation situation, List<Trial.Result> results) {
