@@ -25,7 +25,7 @@ has_only_started_slowly() {
     END { exit !(failures > 0 && slow == failures) }' "$1/$2.txt"
 }
 
-# was_left_out FOLDER CLASS: the time was over before its turn. See LastStart.java.
+# was_left_out FOLDER CLASS: the time was over before its turn. See ClassDeadline.java.
 was_left_out() {
   grep -qsxF "$2" "$1/left-out"
 }

@@ -130,7 +130,8 @@ final class Tiering {
         return new LogOffsets(
                 node.starts().logStart(),
                 node.starts().localStart(),
-                readers.published().lastStableOffset());
+                readers.published().lastStableOffset(),
+                readers.status().highWatermark());
     }
 
     private void beginNext(RemotePartition leading, ReplicaStatus status) {

@@ -83,7 +83,7 @@ public final class RecoveryStore implements AutoCloseable {
         }
     }
 
-    /** The broker may have run since the loss. Then the records that go together with the first lost ones exist already. */
+    /** Retention deletes the first lost segment when it passes the local record at its end, which may exist already. */
     private static LostHistory lost(
             PartitionId id, StoredHistory history, long firstEnd, LogView log, TopicSettings settings)
             throws IOException {

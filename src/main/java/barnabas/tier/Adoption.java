@@ -35,7 +35,7 @@ final class Adoption {
     List<RemoteSegment> toCompare(List<RemoteSegment> candidates, LogOffsets log) {
         compared.values().removeIf(each -> each.endOffset() <= log.localStart());
         return candidates.stream()
-                .filter(each -> !compared.containsKey(each.name()) && log.hasStable(each.end(), epochs))
+                .filter(each -> !compared.containsKey(each.name()) && log.hasCommitted(each.end(), epochs))
                 .toList();
     }
 

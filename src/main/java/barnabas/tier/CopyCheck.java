@@ -75,9 +75,12 @@ final class CopyCheck {
     /** Compares the segments that the newest listing has added. */
     Result run(LogView log) throws IOException {
         RemoteList.Known listed = list.current();
-        LogOffsets offsets = list.offsets();
-        List<RemoteSegment> candidates = listed.candidates(offsets.localStart());
-        List<RemoteSegment> unknown = adoption.toCompare(candidates, offsets.upTo(log.endOffset()));
+        LogOffsets offsets = list.offsets().upTo(log.endOffset());
+        // The others are neither adopted nor an obstacle until their transactions have ended here too.
+        List<RemoteSegment> candidates = listed.candidates(offsets.localStart()).stream()
+                .filter(each -> !offsets.hasOpenTransactionBefore(each.end(), epochs))
+                .toList();
+        List<RemoteSegment> unknown = adoption.toCompare(candidates, offsets);
         for (RemoteSegment segment : unknown.subList(0, Math.min(unknown.size(), SEGMENTS_PER_TURN))) {
             try {
                 adoption.compared(segment, comparison.withLog(segment, log, Depth.SIZE_AND_LAST_BLOCK));
@@ -124,9 +127,9 @@ final class CopyCheck {
                         ? " has records that this log lacks, as when a broker goes on from an older copy of its data"
                         : " was uploaded before the log was compacted");
         stop = new Stop(isOtherHistory ? RemoteStatus.Conflict.OTHER_HISTORY : RemoteStatus.Conflict.COMPACTION, cause);
-        boolean mayBeOfSuccessor = obstacle.segment().uploaderEpoch() > epochs.own()
+        boolean mayBeUploadOfSuccessor = obstacle.segment().uploaderEpoch() > epochs.own()
                 && System.nanoTime() - stoppedNanos < STEPS_DOWN_WITHIN.toNanos();
-        if (!isStopReported && !mayBeOfSuccessor) {
+        if (!isStopReported && !mayBeUploadOfSuccessor) {
             isStopReported = true;
             shared.reportDamage(reader.partition(), new RemoteDamageException(cause));
         }

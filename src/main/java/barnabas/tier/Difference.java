@@ -10,7 +10,7 @@ enum Difference {
     COMPACTION,
     /** They are of two histories, which their epochs tell apart. */
     EPOCH,
-    /** They are of two histories that have used the same epoch, so a position does not tell them apart. */
+    /** They are of two histories that a position does not tell apart: batches of one epoch, or their transactions, differ. */
     BYTES;
 
     /** Compares the batches of two copies, each in the order of their offsets. A header has its batch's checksum. */

@@ -42,7 +42,8 @@ final class Generations {
     private boolean mayBeCopy(RemoteSegment segment) {
         LogOffsets log = list.offsets();
         return segment.endOffset() > log.localStart()
-                && log.hasStable(segment.end(), epochs)
+                && log.hasCommitted(segment.end(), epochs)
+                && !log.hasOpenTransactionBefore(segment.end(), epochs)
                 && !ofLostHistory.contains(segment.name());
     }
 
@@ -51,8 +52,8 @@ final class Generations {
             return new SegmentComparison(reader)
                     .withLog(segment, log, Depth.SIZE_AND_LAST_BLOCK)
                     .isOfTwoHistories();
-        } catch (RemoteDamageException useless) {
-            return false;
+        } catch (RemoteDamageException damage) {
+            return true; // in doubt, because its other blocks can be the only copy
         }
     }
 

@@ -47,14 +47,14 @@ public record RemoteLog(List<RemoteSegment> segments) {
                 .thenComparingInt(way -> -way.last().uploaderEpoch());
     }
 
-    /** The path that joins a leader's log, and reaches farthest below its last stable offset. */
+    /** The path that joins a leader's log, and reaches farthest into its committed part. */
     static RemoteLog ofLeader(List<RemoteSegment> listed, LeaderEpochs epochs, LogOffsets log) {
         Position end = epochs.at(log.localStart());
-        NavigableMap<Position, Way> ways = ways(throughLocalStart(listed, end), log.logStart());
+        NavigableMap<Position, Way> ways = ways(withoutThoseAcross(listed, end), log.logStart());
         for (Map.Entry<Position, Way> way : ways.entrySet()) {
             long offset = way.getKey().endOffset();
             if (offset > end.endOffset()
-                    && log.hasStable(way.getKey(), epochs)
+                    && log.hasCommitted(way.getKey(), epochs)
                     && way.getValue().fromOffset() <= log.localStart()) {
                 end = way.getKey();
             }
@@ -63,10 +63,10 @@ public record RemoteLog(List<RemoteSegment> segments) {
     }
 
     /**
-     * The local start has moved behind segments that a leader had compared with its log. A segment that reaches across
+     * The local start has moved past segments that a leader had compared with its log. A segment that reaches across
      * it could lead to others below, which nobody can compare any more (rule U32).
      */
-    private static List<RemoteSegment> throughLocalStart(List<RemoteSegment> listed, Position localStart) {
+    private static List<RemoteSegment> withoutThoseAcross(List<RemoteSegment> listed, Position localStart) {
         long offset = localStart.endOffset();
         return listed.stream().noneMatch(each -> each.end().equals(localStart))
                 ? listed

@@ -28,7 +28,7 @@ final class SegmentComparison {
 
     /** The batches that both copies have. */
     @FunctionalInterface
-    private interface Headers {
+    private interface SharedBatches {
         List<BatchHeader> read() throws IOException;
     }
 
@@ -68,7 +68,7 @@ final class SegmentComparison {
         }
         return worst != Difference.NONE
                 ? worst
-                : ofOutcomes(
+                : compareTransactions(
                         footer.aborted(), log.abortedTransactions(from, to), from, to, () -> headers(log, from, to));
     }
 
@@ -99,21 +99,21 @@ final class SegmentComparison {
             Footer ofShorter = reader.footer(shorter);
             Footer ofLonger = reader.footer(longer);
             long from = Math.max(one.baseOffset(), other.baseOffset());
-            Headers shared = () -> {
+            SharedBatches shared = () -> {
                 Set<BatchHeader> inLonger = Set.copyOf(headers(longer, ofLonger, from, end));
                 return headers(shorter, ofShorter, from, end).stream()
                         .filter(inLonger::contains)
                         .toList();
             };
-            return ofOutcomes(ofShorter.aborted(), ofLonger.aborted(), from, end, shared)
-                    .orWorse(ofBlocks(shorter, ofShorter.blockAt(end - 1), longer, ofLonger.blockAt(end - 1)));
+            return compareTransactions(ofShorter.aborted(), ofLonger.aborted(), from, end, shared)
+                    .orWorse(compareBlocks(shorter, ofShorter.blockAt(end - 1), longer, ofLonger.blockAt(end - 1)));
         } catch (RemoteDamageException reportedByItsReaders) {
             return Difference.NONE;
         }
     }
 
     /** @param ofShorter ends where the comparison ends */
-    private Difference ofBlocks(
+    private Difference compareBlocks(
             RemoteSegment shorter, Footer.Block ofShorter, RemoteSegment longer, Footer.Block ofLonger)
             throws IOException {
         if (ofShorter.crc() == ofLonger.crc() && ofShorter.bytes() == ofLonger.bytes()) {
@@ -128,22 +128,24 @@ final class SegmentComparison {
      * Two histories can have the same batches, and end their transaction differently behind them. Readers go by the
      * footer then. The lists alone can also differ in transactions that have no batch between these offsets.
      */
-    private static Difference ofOutcomes(
-            List<AbortedTransaction> one, List<AbortedTransaction> other, long from, long to, Headers shared)
+    private static Difference compareTransactions(
+            List<AbortedTransaction> one, List<AbortedTransaction> other, long from, long to, SharedBatches shared)
             throws IOException {
-        if (beginnings(one, from, to).equals(beginnings(other, from, to))) {
+        if (firstOffsetsOfAborted(one, from, to).equals(firstOffsetsOfAborted(other, from, to))) {
             return Difference.NONE;
         }
         AbortedBatches ofOne = new AbortedBatches(one);
         AbortedBatches ofOther = new AbortedBatches(other);
+        // A batch that compaction has emptied may have left the list of aborted transactions.
         return shared.read().stream()
-                        .anyMatch(batch -> !batch.hasGaps() && ofOne.contains(batch) != ofOther.contains(batch))
+                        .filter(batch -> !batch.hasGaps())
+                        .anyMatch(batch -> ofOne.contains(batch) != ofOther.contains(batch))
                 ? Difference.BYTES
                 : Difference.NONE;
     }
 
     /** The first offsets of the transactions that reach into a range. */
-    private static Set<Long> beginnings(List<AbortedTransaction> aborted, long from, long to) {
+    private static Set<Long> firstOffsetsOfAborted(List<AbortedTransaction> aborted, long from, long to) {
         return aborted.stream()
                 .filter(each -> each.firstOffset() < to && each.lastOffset() >= from)
                 .map(AbortedTransaction::firstOffset)

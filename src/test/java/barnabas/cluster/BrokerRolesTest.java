@@ -11,7 +11,7 @@ class BrokerRolesTest {
     void aBrokerIsKnownByItsRole() {
         List<String> roles = BrokerRoles.of(new BrokerId(7), 25521, 1_798_000_000_000L);
         assertThat(roles)
-                .containsExactlyInAnyOrder("broker-7", "replication-25521", "features-4", "incarnation-1798000000000");
+                .containsExactlyInAnyOrder("broker-7", "replication-25521", "features-5", "incarnation-1798000000000");
         assertThat(BrokerRoles.incarnation(roles)).hasValue(1_798_000_000_000L);
         assertThat(BrokerRoles.broker(roles)).contains(new BrokerId(7));
     }

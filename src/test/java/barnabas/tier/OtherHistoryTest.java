@@ -95,7 +95,7 @@ class OtherHistoryTest {
                     .lead(
                             ORDERS,
                             new LeaderEpochs(Position.START, starts, own),
-                            new LogOffsets(0, localStart, log.endOffset()),
+                            new LogOffsets(0, localStart, log.endOffset(), log.endOffset()),
                             () -> {});
         }
 
@@ -345,5 +345,20 @@ class OtherHistoryTest {
                 .extracting(RemoteSegment::endOffset)
                 .containsExactly(8L, 12L);
         assertThat(result(olderCopy.remote.beginGeneration())).isEmpty();
+    }
+
+    /** Rule X24: a replica that has restarted can have forgotten a transaction that is still open on this leader. */
+    @Test
+    void segmentsBehindAnOpenTransactionAreAdoptedWhenItHasEnded() throws IOException {
+        new Leader(NEWER, EPOCH).uploadAll();
+        Leader leader = new Leader(NEWER, EPOCH + 1);
+        leader.remote.follow(new LogOffsets(0, 0, 5, NEWER.length()));
+
+        assertThat(result(leader.remote.upload(leader.log.view(), 5))).isEqualTo(4);
+        assertThat(leader.status().damage()).isNull();
+
+        leader.remote.follow(new LogOffsets(0, 0, NEWER.length(), NEWER.length()));
+        assertThat(leader.uploadAll()).isEqualTo(16);
+        assertThat(objects()).hasSize(4);
     }
 }

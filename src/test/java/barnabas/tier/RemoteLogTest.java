@@ -120,7 +120,11 @@ class RemoteLogTest {
             RemoteLog log = RemoteLog.ofLeader(
                     story.listed(),
                     story.surviving().from(localStart),
-                    new LogOffsets(logStart, localStart, story.surviving().end()));
+                    new LogOffsets(
+                            logStart,
+                            localStart,
+                            story.surviving().end(),
+                            story.surviving().end()));
 
             assertThat(log.segments()).as("seed %d", seed).allMatch(story.surviving()::has);
             assertThat(log.gaps(logStart, story.uploadedEnd()))
@@ -142,7 +146,11 @@ class RemoteLogTest {
             RemoteLog log = RemoteLog.ofLeader(
                     left,
                     story.surviving().from(localStart),
-                    new LogOffsets(0, localStart, story.surviving().end()));
+                    new LogOffsets(
+                            0,
+                            localStart,
+                            story.surviving().end(),
+                            story.surviving().end()));
 
             assertThat(log.segments()).as("seed %d", seed).allMatch(story.surviving()::has);
         }
@@ -174,7 +182,7 @@ class RemoteLogTest {
 
     @Test
     void segmentsBelowAGapStayReadable() {
-        RemoteLog log = ofLeader(new LogOffsets(0, 30, 50), segment(0, 10), segment(20, 30));
+        RemoteLog log = ofLeader(new LogOffsets(0, 30, 50, 50), segment(0, 10), segment(20, 30));
 
         assertThat(log.segments()).hasSize(2);
         assertThat(log.gaps(0, 30)).containsExactly(new RemoteLog.Gap(10, 20));
@@ -182,7 +190,7 @@ class RemoteLogTest {
 
     @Test
     void whatTheStoreLacksAndTheLeaderHasIsUploadedAgain() {
-        RemoteLog log = ofLeader(new LogOffsets(0, 0, 50), segment(0, 10), segment(20, 30));
+        RemoteLog log = ofLeader(new LogOffsets(0, 0, 50, 50), segment(0, 10), segment(20, 30));
 
         assertThat(log.nextUpload(0)).isEqualTo(10);
     }
@@ -192,14 +200,14 @@ class RemoteLogTest {
     void thePathGoesThroughTheSegmentThatEndsAtTheLocalStart() {
         RemoteSegment replacement = segment(Position.START, new Position(1, 25), 2);
 
-        RemoteLog log = ofLeader(new LogOffsets(0, 25, 50), segment(0, 20), segment(20, 30), replacement);
+        RemoteLog log = ofLeader(new LogOffsets(0, 25, 50, 50), segment(0, 20), segment(20, 30), replacement);
 
         assertThat(log.segments()).containsExactly(replacement);
     }
 
     @Test
     void aFormerLeaderIgnoresWhatItHasNotCommitted() {
-        assertThat(ofLeader(new LogOffsets(0, 0, 15), segment(0, 10), segment(10, 20))
+        assertThat(ofLeader(new LogOffsets(0, 0, 15, 15), segment(0, 10), segment(10, 20))
                         .endOffset())
                 .isEqualTo(10);
     }
@@ -210,7 +218,7 @@ class RemoteLogTest {
                 .mapToObj(base -> new RemoteSegment(
                         new Position(1, base), new Position(1, base + 10), base + 10, 100, 1, 0, 200, 0))
                 .toList());
-        return log.startDue(new RemoteLog.Retention(bytes, oldestMs), new LogOffsets(0, 30, 50), 200, localDue);
+        return log.startDue(new RemoteLog.Retention(bytes, oldestMs), new LogOffsets(0, 30, 50, 50), 200, localDue);
     }
 
     /** Rule U17. */

@@ -88,7 +88,7 @@ class UploadTest {
                 0,
                 new Upload.Sizes(batchesPerSegment * BATCH_BYTES, 3 * BATCH_BYTES));
         LeaderEpochs epochs = new LeaderEpochs(Position.START, new TreeMap<>(Map.of(0L, EPOCH)), epoch);
-        return storage.lead(ORDERS, epochs, new LogOffsets(0, 0, END), () -> {});
+        return storage.lead(ORDERS, epochs, new LogOffsets(0, 0, END, END), () -> {});
     }
 
     private long upload(RemotePartition leader, long lastStableOffset) {

@@ -11,15 +11,15 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Begins no test class after the time that {@code src/test/run-all --last-start} has set, and notes the class for its
+ * Begins no test class after the time that {@code src/test/run-all --deadline} has set, and notes the class for its
  * report. A class with the tag {@code essential} always runs. JUnit registers this class for all tests.
  */
-public final class LastStart implements ExecutionCondition {
+public final class ClassDeadline implements ExecutionCondition {
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         boolean isOuterClass = context.getTestMethod().isEmpty()
                 && context.getEnclosingTestClasses().isEmpty();
-        boolean isOver = Instant.now().getEpochSecond() > Long.getLong("tests.last-start", Long.MAX_VALUE);
+        boolean isOver = Instant.now().getEpochSecond() > Long.getLong("tests.deadline", Long.MAX_VALUE);
         if (!isOuterClass || !isOver || context.getTags().contains("essential")) {
             return ConditionEvaluationResult.enabled("there is time");
         }
