@@ -6,7 +6,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Ends the processes that a test class has left running, so that they do not slow down the next class. The classes with
- * the tags {@code ecosystem} and {@code shared-cluster} leave their brokers to the next one. {@code src/test/bin/clean-up} removes files and loop devices.
+ * the tags {@code ecosystem} and {@code shared-cluster} leave their brokers to the next one. {@code
+ * src/test/bin/clean-up} removes files and loop devices.
  */
 public final class LeftoverProcesses implements AfterAllCallback {
     @Override

@@ -237,8 +237,8 @@ final class Leader extends Role {
     }
 
     /**
-     * Whether no later leader can inherit a higher local start. A former leader may have raised its own, and died before
-     * another replica learned of that (rule U34).
+     * Whether no later leader can inherit a higher local start. A former leader may have raised its own, and died
+     * before another replica learned of that (rule U34).
      */
     boolean knowsHighestLocalStart() {
         long own = state.log.starts().localStart();

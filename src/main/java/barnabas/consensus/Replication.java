@@ -31,8 +31,8 @@ final class Replication {
     }
 
     /**
-     * A1: a follower cannot compare anything below its local start. If the logs differ there already, as after a majority
-     * has lost committed records, only a probe at this start shows it the contradiction.
+     * A1: a follower cannot compare anything below its local start. If the logs differ there already, as after a
+     * majority has lost committed records, only a probe at this start shows it the contradiction.
      */
     private long lowestProbe(Message.AppendReply reply) {
         return Math.min(reply.starts().localStart(), state.log.written());

@@ -35,9 +35,9 @@ public interface Reply<A extends ApiMessage> {
     void refuse(A response, String reason);
 
     /**
-     * Makes the client ask another broker, if the referral {@linkplain Referral#closes closes} this connection. Then the
-     * connection takes no further requests, logs one line, and closes when all that it has taken are answered, this one
-     * included. Can be called from any thread.
+     * Makes the client ask another broker, if the referral {@linkplain Referral#closes closes} this connection. Then
+     * the connection takes no further requests, logs one line, and closes when all that it has taken are answered, this
+     * one included. Can be called from any thread.
      */
     void refer(Referral referral);
 
@@ -68,9 +68,9 @@ public interface Reply<A extends ApiMessage> {
     void onNext(Runnable answer);
 
     /**
-     * Notes that the request opens a share session, which ends with the connection. {@code end} runs on the connection's
-     * thread, AFTER what was given to {@link #onDisconnect}. Call this while handling a request. It replaces what earlier
-     * requests have given.
+     * Notes that the request opens a share session, which ends with the connection. {@code end} runs on the
+     * connection's thread, AFTER what was given to {@link #onDisconnect}. Call this while handling a request. It
+     * replaces what earlier requests have given.
      */
     void holdShareSession(Consumer<SessionEnd> end);
 

@@ -165,9 +165,9 @@ final class Group {
     }
 
     /**
-     * Sets the offset of a partition, unless a later record has set another one (rule X38). The results of writes arrive
-     * in another order than their records have in the log, and a transaction may end after later commits. A coordinator
-     * that reads the log, with or without compaction, gets the same result.
+     * Sets the offset of a partition, unless a later record has set another one (rule X38). The results of writes
+     * arrive in another order than their records have in the log, and a transaction may end after later commits. A
+     * coordinator that reads the log, with or without compaction, gets the same result.
      */
     void applyCommittedOffset(TopicPartition partition, CommittedOffset offset) {
         hadOffsets = true;
@@ -202,7 +202,9 @@ final class Group {
         }
     }
 
-    /** A conversion to a classic group was not written. The JoinGroup that waits for it would begin it again and again. */
+    /**
+     * A conversion to a classic group was not written. The JoinGroup that waits for it would begin it again and again.
+     */
     void refuseConvertingJoin(Errors error, StepBuilder out) {
         Waiting first = waiting.peek();
         if (consumer != null

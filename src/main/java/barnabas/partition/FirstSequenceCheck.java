@@ -11,8 +11,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Keeps the second batch of Java's producer from being written before its first, which may still be on its way to the
- * former leader (rule A5). An unknown producer whose sequence is not 0 may be new or forgotten. So shortly after a change
- * of the leader, its batches are refused until it sends sequence 0, or repeats the lowest one that was refused.
+ * former leader (rule A5). An unknown producer whose sequence is not 0 may be new or forgotten. So shortly after a
+ * change of the leader, its batches are refused until it sends sequence 0, or repeats the lowest one that was refused.
  *
  * <p>Other clients are never refused, because some of them lose or reorder records when they repeat a batch.
  */

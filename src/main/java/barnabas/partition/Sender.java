@@ -5,8 +5,8 @@ public sealed interface Sender permits Sender.WithoutTransactions, Transactional
     /** A client whose request names no transactional id, or a part of the broker itself. */
     enum WithoutTransactions implements Sender {
         /**
-         * Java's producer. It sends later batches to a new leader while an earlier one is still on its way to the former
-         * leader, and it repeats refused batches in their order (rule A5).
+         * Java's producer. It sends later batches to a new leader while an earlier one is still on its way to the
+         * former leader, and it repeats refused batches in their order (rule A5).
          */
         JAVA_PRODUCER,
         OTHER

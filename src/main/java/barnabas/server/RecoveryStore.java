@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a forced recovery learns from the store of tiered topics (rules U4, U29). A store that fails does not prevent the
- * recovery, because the leaders compare it with their logs anyway (rule U32). Blocks.
+ * What a forced recovery learns from the store of tiered topics (rules U4, U29). A store that fails does not prevent
+ * the recovery, because the leaders compare it with their logs anyway (rule U32). Blocks.
  */
 public final class RecoveryStore implements AutoCloseable {
     /**
@@ -33,7 +33,8 @@ public final class RecoveryStore implements AutoCloseable {
      *
      * @param history its number for {@code barnabas remote restore}
      * @param keptUntil when {@code retention.ms} can begin to delete them; null without this limit
-     * @param keptForBytes how much the partition can take until {@code retention.bytes} does; negative without this limit
+     * @param keptForBytes how much the partition can take until {@code retention.bytes} does; negative without this
+     *     limit
      */
     public record LostHistory(
             PartitionId partition, int history, long endOffset, @Nullable Instant keptUntil, long keptForBytes) {}

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides which remote segments a leader takes for copies of its local log (rule U32). A candidate is a segment of the
- * current generation that ends above the local start. The caller compares the candidates with the log. Pure, and used by
- * one thread at a time.
+ * current generation that ends above the local start. The caller compares the candidates with the log. Pure, and used
+ * by one thread at a time.
  */
 final class Adoption {
     /** A candidate that is no copy of the log. */

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the remote segments above the local start with the leader's log, and carries out what {@link Adoption} decides
- * (rule U32). Upkeep uses it on one thread at a time, where it blocks. Any thread can ask for its findings.
+ * Compares the remote segments above the local start with the leader's log, and carries out what {@link Adoption}
+ * decides (rule U32). Upkeep uses it on one thread at a time, where it blocks. Any thread can ask for its findings.
  */
 final class CopyCheck {
     /** So that a partition with many segments does not keep the others from the threads for upkeep. */

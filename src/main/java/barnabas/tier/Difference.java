@@ -10,7 +10,10 @@ enum Difference {
     COMPACTION,
     /** They are of two histories, which their epochs tell apart. */
     EPOCH,
-    /** They are of two histories that a position does not tell apart: batches of one epoch, or their transactions, differ. */
+    /**
+     * They are of two histories that a position does not tell apart: batches of one epoch, or their transactions,
+     * differ.
+     */
     BYTES;
 
     /** Compares the batches of two copies, each in the order of their offsets. A header has its batch's checksum. */

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Removes the copies of local records from the store when tiering is switched off (rule U34). A deletion can arrive when
- * tiering is on again. So a new generation begins first, whose leaders neither adopt the older segments nor use their
- * names. Used by one thread at a time, where it blocks.
+ * Removes the copies of local records from the store when tiering is switched off (rule U34). A deletion can arrive
+ * when tiering is on again. So a new generation begins first, whose leaders neither adopt the older segments nor use
+ * their names. Used by one thread at a time, where it blocks.
  */
 final class Generations {
     private final RemoteReader reader;
@@ -20,7 +20,10 @@ final class Generations {
     private final LeaderEpochs epochs;
     private final BooleanSupplier areSupported;
 
-    /** The names of segments that have positions of this log, but other records. They stay, so that they can be restored. */
+    /**
+     * The names of segments that have positions of this log, but other records. They stay, so that they can be
+     * restored.
+     */
     private final Set<String> ofLostHistory = new HashSet<>();
 
     Generations(RemoteReader reader, RemoteList list, LeaderEpochs epochs, BooleanSupplier areSupported) {

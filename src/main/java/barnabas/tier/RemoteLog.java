@@ -37,8 +37,8 @@ public record RemoteLog(List<RemoteSegment> segments) {
     /** The best way to a position: its last segment, and the offset down to which it has no gap. */
     private record Way(RemoteSegment last, long fromOffset) {
         /**
-         * A later leader has uploaded the same offsets again only if it could not use the earlier object. After a switch
-         * off or a forced recovery, that object can have other records, so it must not even fill a gap.
+         * A later leader has uploaded the same offsets again only if it could not use the earlier object. After a
+         * switch off or a forced recovery, that object can have other records, so it must not even fill a gap.
          */
         static final Comparator<Way> BEST_FIRST = Comparator.<Way>comparingInt(
                         way -> -way.last().generation())

@@ -140,8 +140,8 @@ public final class RemotePartition {
     }
 
     /**
-     * The leader must have had its lease AFTER this generation began, and no records that are only in the store. Completes
-     * with the number of deleted segments.
+     * The leader must have had its lease AFTER this generation began, and no records that are only in the store.
+     * Completes with the number of deleted segments.
      */
     public CompletionStage<Integer> deleteCopiesBefore(int generation, LogView log) {
         return run(() -> generations.deleteCopiesBefore(generation, log));

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
- * Compares a remote segment with a local log, or with another remote segment (rules U32, U33). It downloads a block only
- * if the footer does not show that the bytes are equal. Each method blocks. Thread-safe.
+ * Compares a remote segment with a local log, or with another remote segment (rules U32, U33). It downloads a block
+ * only if the footer does not show that the bytes are equal. Each method blocks. Thread-safe.
  */
 final class SegmentComparison {
     /** How much of a segment is compared with the local log. */

@@ -56,7 +56,7 @@ class DebianPackageIT {
             String recover = "/opt/copy/bin/barnabas cluster recover --config /etc/barnabas/node.conf";
             assertThat(machine.run(recover).out()).contains("'/var/lib/barnabas/data'", "sudo -u barnabas");
             assertThat(machine.must("setpriv --reuid=barnabas --regid=barnabas --clear-groups " + recover))
-                    .contains("Nothing to recover");
+                    .contains("Nothing was changed. Add --unsafe");
         }
     }
 

@@ -34,8 +34,8 @@ final class RemoteListCommand extends Subcommand {
 
     /**
      * A topic in JSON. {@code newest} is the time of its newest record, or null. {@code missingOffsets} counts those in
-     * gaps. {@code deleted} is the time from which {@code tiering.keep-deleted} counts, or null. The sums are those of the
-     * newest histories, and {@code histories} is empty unless a partition has several.
+     * gaps. {@code deleted} is the time from which {@code tiering.keep-deleted} counts, or null. The sums are those of
+     * the newest histories, and {@code histories} is empty unless a partition has several.
      */
     record Entry(
             String cluster,

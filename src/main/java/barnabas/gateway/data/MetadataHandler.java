@@ -178,9 +178,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     }
 
     /**
-     * Answers as soon as new partitions have leaders. In Kafka, the controller names the leaders when it creates the topic.
-     * Here the partitions elect them some milliseconds later, and a client that finds none asks again only after its
-     * back-off.
+     * Answers as soon as new partitions have leaders. In Kafka, the controller names the leaders when it creates the
+     * topic. Here the partitions elect them some milliseconds later, and a client that finds none asks again only after
+     * its back-off.
      *
      * <p>This matters to a consumer of a deleted topic with the same name. By the time it asks again, the new topic may
      * have records up to the consumer's old position. Then the consumer would continue there, and never notice that

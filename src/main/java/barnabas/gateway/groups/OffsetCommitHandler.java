@@ -85,9 +85,9 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
     }
 
     /**
-     * A member may commit its position in a deleted topic when a new one has the name. With that position's leader epoch,
-     * Java's consumer would ignore the new topic's leaders for good, or skip its first records. Without an epoch, it only
-     * does not check for a truncation.
+     * A member may commit its position in a deleted topic when a new one has the name. With that position's leader
+     * epoch, Java's consumer would ignore the new topic's leaders for good, or skip its first records. Without an
+     * epoch, it only does not check for a truncation.
      */
     private boolean mayBeOfDeletedTopic(TopicImage topic, OffsetCommitRequestPartition partition) {
         Leaders.Leader leader = context.leaders().leader(topic, partition.partitionIndex());

@@ -8,14 +8,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A process with four producers and a consumer of one library, on a topic of its own. Its arguments are the brokers, the
- * topic, the age of the records' timestamps, and the age at which it renews its metadata, or 0 for its default.
+ * A process with four producers and a consumer of one library, on a topic of its own. Its arguments are the brokers,
+ * the topic, the age of the records' timestamps, and the age at which it renews its metadata, or 0 for its default.
  *
  * <ul>
  *   <li>For each line {@code FROM TO} of its input, each producer sends the values {@code NAME:FROM} and so on, a pair
- *       every 20 ms. Keys contain the topic's name, so that each run spreads them differently. An awaited producer also waits for the results of each pair.
- *   <li>It prints {@code acked VALUE} or {@code failed VALUE CAUSE} for each, and {@code read VALUE} for each record that
- *       the consumer gets.
+ *       every 20 ms. Keys contain the topic's name, so that each run spreads them differently. An awaited
+ *       producer also waits for the results of each pair.
+ *   <li>It prints {@code acked VALUE} or {@code failed VALUE CAUSE} for each, and {@code read VALUE} for each record
+ *       that the consumer gets.
  * </ul>
  */
 record ContractClient(Library library, String topic, Program program) implements AutoCloseable {

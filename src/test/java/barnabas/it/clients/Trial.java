@@ -145,7 +145,9 @@ final class Trial implements AutoCloseable {
                 .toList();
     }
 
-    /** The end of the time is no failure here. It leads to the finding {@link Finding#STALLED} for those who are late. */
+    /**
+     * The end of the time is no failure here. It leads to the finding {@link Finding#STALLED} for those who are late.
+     */
     private static void waitUntil(Duration patience, BooleanSupplier isDone) throws InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
         while (!isDone.getAsBoolean() && System.nanoTime() - deadline < 0) {

@@ -196,7 +196,9 @@ class RecoveryProceduresIT {
         use.check();
     }
 
-    /** Brokers 1 and 2 go on from snapshots of their machines. Returns what only broker 3 has, which is stopped then. */
+    /**
+     * Brokers 1 and 2 go on from snapshots of their machines. Returns what only broker 3 has, which is stopped then.
+     */
     private MixedUse.Snapshot contradictBrokerThree() throws Exception {
         start(3);
         use.begin();

@@ -76,8 +76,8 @@ final class MixedCluster implements AutoCloseable {
 
     /** Sets the version in which this node starts the next time. */
     void install(Node node, Version version) {
-        // The store is in the environment, because all versions read the same file, and older ones would refuse it.
-        String store = version.equals(Version.NEW) ? storeFolder.toString() : "";
+        // The store is in the environment, because all versions read the same file, and the oldest would refuse it.
+        String store = version.hasTiering() ? storeFolder.toString() : "";
         cluster.broker(node.id())
                 .from(version.distribution())
                 .through(List.of("env", "BARNABAS_TIERING_STORE=" + store));

@@ -16,6 +16,8 @@ public record Version(String name, Path distribution) {
     /** {@code mvn -Pfull package} fills this folder: see src/test/releases/build. */
     private static final Path RELEASES = Path.of("target/releases").toAbsolutePath();
 
+    private static final List<String> BEFORE_TIERING = List.of("6219a62", "0.1.0", "d53f39e9");
+
     /**
      * All releases before this build. Aborts the tests, with the reason, in a source archive: it has no Git history, from
      * which they are built.
@@ -40,6 +42,10 @@ public record Version(String name, Path distribution) {
                 .filter(release -> release.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("there is no release " + name + " in " + RELEASES));
+    }
+
+    boolean hasTiering() {
+        return !BEFORE_TIERING.contains(name);
     }
 
     @Override
