@@ -2,7 +2,10 @@ package barnabas.it.clients;
 
 import java.util.Set;
 
-/** What goes wrong for a client on Apache Kafka too. {@code docs/reference/compatibility.md} has the causes. */
+/**
+ * What goes wrong for a client on Apache Kafka too, and a race in Java's producer that only runs on Barnabas have
+ * shown. {@code docs/reference/compatibility.md} has the causes.
+ */
 final class ClientFaults {
     private static final Set<Finding> NONE = Set.of();
     private static final Set<Finding> ANY = Set.of(Finding.values());

@@ -17,8 +17,13 @@ enum Situation {
         return this == OLD_TIMESTAMPS ? Duration.ofDays(2).toMillis() : 0;
     }
 
-    /** By default, most clients would notice new partitions after five minutes. */
-    long metadataAgeMs() {
-        return this == ADDED_PARTITIONS ? 1000 : 0;
+    /**
+     * By default, most clients would notice new partitions after five minutes. So would a consumer of kafka-python that
+     * has given up its partitions while their topic was missing.
+     */
+    long metadataAgeMs(Library library) {
+        boolean hasToNotice =
+                this == ADDED_PARTITIONS || (this == TOPIC_CREATED_AGAIN && library == Library.KAFKA_PYTHON);
+        return hasToNotice ? 1000 : 0;
     }
 }
