@@ -18,8 +18,8 @@ enum Situation {
     }
 
     /**
-     * By default, most clients would notice new partitions after five minutes. So would a consumer of kafka-python that
-     * has given up its partitions while their topic was missing.
+     * By default, most clients would notice new partitions after five minutes. A consumer of kafka-python that has
+     * rebalanced while its topic was missing can stall, probably for the same time.
      */
     long metadataAgeMs(Library library) {
         boolean hasToNotice =
