@@ -11,8 +11,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Keeps the second batch of Java's producer from being written before its first, which may still be on its way to the
- * former leader (rule A5). An unknown producer whose sequence is not 0 may be new or forgotten. So shortly after a
- * change of the leader, its batches are refused until it sends sequence 0, or repeats the lowest one that was refused.
+ * former leader (rule A5). An unknown producer whose sequence is not 0 may be new or forgotten. So shortly after an
+ * election, its batches are refused until it sends sequence 0, or repeats the lowest one that was refused.
  *
  * <p>Other clients are never refused, because some of them lose or reorder records when they repeat a batch.
  */
@@ -25,9 +25,6 @@ final class FirstSequenceCheck {
     /** After this time, the producer has probably given up the batch. */
     static final long REPEAT_WAIT_MS = 60_000;
 
-    /** No leader can have come before the one with this epoch. */
-    private static final int FIRST_EPOCH = 1;
-
     private record Producer(long id, short epoch) {}
 
     private record Refusal(int sequence, long atMs) {
@@ -39,8 +36,9 @@ final class FirstSequenceCheck {
     private final Map<Producer, Refusal> lowestRefused = new HashMap<>();
     private long refusesUntilMs = Long.MIN_VALUE;
 
-    void elected(int leaderEpoch, long nowMs) {
-        refusesUntilMs = leaderEpoch > FIRST_EPOCH ? nowMs + AFTER_ELECTION_MS : Long.MIN_VALUE;
+    /** Also a partition's first leader can have a predecessor, in a deleted topic of the same name (decision 57). */
+    void elected(long nowMs) {
+        refusesUntilMs = nowMs + AFTER_ELECTION_MS;
     }
 
     /**

@@ -94,6 +94,10 @@ final class LocalReplica implements Replica {
         }
     }
 
+    Published published() {
+        return published;
+    }
+
     /** Sets the link that shows whether the current leader's lease is valid. Called by the replica's actor only. */
     void setLink(RaftLink newer) {
         link = newer;
@@ -420,17 +424,8 @@ final class LocalReplica implements Replica {
     private OffsetAndTimestamp search(
             long timestamp, Published asked, IsolationLevel isolation, @Nullable RemoteSearch inStore)
             throws NotLoadedException {
-        // The starts may have moved while the search waited for the store.
-        Published now = asked.remote() == null ? asked : published;
-        if (now.remote() != asked.remote()) {
-            return OffsetAndTimestamp.refused(Errors.NOT_LEADER_OR_FOLLOWER);
-        }
         try {
-            OffsetAndTimestamp found = new OffsetSearch(now, isolation).search(timestamp, inStore);
-            // A search skips segments that are deleted under it, but the store may have their records.
-            boolean hasMoved = now.remote() != null
-                    && published.log().startOffset() != now.log().startOffset();
-            return hasMoved ? OffsetAndTimestamp.refused(Errors.OFFSET_NOT_AVAILABLE) : found;
+            return new OffsetSearch(asked, isolation).searchLatest(this::published, timestamp, inStore);
         } catch (RemoteDamageException damage) {
             return OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR);
         } catch (IOException broken) {

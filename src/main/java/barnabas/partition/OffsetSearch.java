@@ -7,8 +7,10 @@ import barnabas.tier.RemotePartition;
 import barnabas.tier.RemoteSearch;
 import barnabas.tier.RemoteSegment;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ record OffsetSearch(Published now, IsolationLevel isolation) {
     private static final long EARLIEST_LOCAL = -4;
     private static final long LATEST_TIERED = -5;
     private static final long EARLIEST_PENDING_UPLOAD = -6;
+
+    private static final int ATTEMPTS_MAX = 3;
 
     private static final OffsetAndTimestamp NO_OFFSET = new OffsetAndTimestamp(Errors.NONE, -1, -1, -1);
 
@@ -51,9 +55,37 @@ record OffsetSearch(Published now, IsolationLevel isolation) {
     /**
      * Blocks on the disk, and never on the store.
      *
+     * @param latest the replica's current state. Its starts may have moved while the search waited for the store
      * @param inStore how far earlier attempts have come; null if this leader has no remote side
      */
-    OffsetAndTimestamp search(long timestamp, @Nullable RemoteSearch inStore) throws IOException, NotLoadedException {
+    OffsetAndTimestamp searchLatest(Supplier<Published> latest, long timestamp, @Nullable RemoteSearch inStore)
+            throws IOException, NotLoadedException {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            Published before = latest.get();
+            if (!before.leads() || before.leaderEpoch() != now.leaderEpoch() || before.remote() != now.remote()) {
+                return OffsetAndTimestamp.refused(Errors.NOT_LEADER_OR_FOLLOWER);
+            }
+            // A search misses the segments that are deleted under it, although the store may have their records.
+            try {
+                OffsetAndTimestamp found = new OffsetSearch(before, isolation).search(timestamp, inStore);
+                if (haveSameLocalStart(before, latest.get())) {
+                    return found;
+                }
+            } catch (NoSuchFileException gone) {
+                if (haveSameLocalStart(before, latest.get())) {
+                    throw gone;
+                }
+            }
+        }
+        return OffsetAndTimestamp.refused(Errors.OFFSET_NOT_AVAILABLE);
+    }
+
+    private static boolean haveSameLocalStart(Published one, Published other) {
+        return one.log().startOffset() == other.log().startOffset();
+    }
+
+    private OffsetAndTimestamp search(long timestamp, @Nullable RemoteSearch inStore)
+            throws IOException, NotLoadedException {
         RemotePartition remote = now.remote();
         if (remote == null && now.isOnlyInStore(now.logStart())) {
             return OffsetAndTimestamp.refused(Errors.OFFSET_NOT_AVAILABLE); // it has only just been elected

@@ -91,7 +91,7 @@ final class Proposer {
     }
 
     void elected() {
-        selection.elected(node.term(), nowMs());
+        selection.elected(nowMs());
     }
 
     void leadershipLost() {

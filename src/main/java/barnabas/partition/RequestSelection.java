@@ -27,8 +27,8 @@ final class RequestSelection {
         this.joins = joins;
     }
 
-    void elected(int leaderEpoch, long nowMs) {
-        firstSequence.elected(leaderEpoch, nowMs);
+    void elected(long nowMs) {
+        firstSequence.elected(nowMs);
     }
 
     /** Forgets permissions and refusals, which hold for one leadership only. */

@@ -118,6 +118,25 @@ class ControllerTest {
     }
 
     @Test
+    void aTopicWithTooMuchMetadataIsRefusedAndTheNextOneIsCreated() {
+        ControllerApi controller = startRegistered();
+        int brokers = 20;
+        // Large ids take more bytes.
+        for (int id = 1_000_000; id < 1_000_000 + brokers; id++) {
+            BrokerImage broker = new BrokerImage(new BrokerId(id), 1, new Uuid(0, id), "broker-" + id, 9092, null);
+            get(controller.registerBroker("castle", broker, SOON));
+        }
+        NewTopic huge = new NewTopic("huge", 10_000, brokers, Map.of(), Map.of());
+
+        Outcome refused =
+                get(controller.createTopics(List.of(huge), false, SOON)).get(0).outcome();
+
+        assertThat(refused.error()).isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(refused.message()).contains("more than 921600 bytes of metadata");
+        assertThat(get(create(controller, "huge")).get(0).outcome()).isEqualTo(Outcome.DONE);
+    }
+
+    @Test
     void changesAreReportedAfterTheirCommitAndRefusalsAtOnce() {
         ControllerApi controller = startRegistered();
         replica.get().mode(MemoryReplica.Mode.HOLD);

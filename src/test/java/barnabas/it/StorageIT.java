@@ -10,6 +10,7 @@ import barnabas.records.RecordBatches;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -118,6 +119,27 @@ class StorageIT {
         send(clients, "old", 30, 100_000);
         await("all segments are deleted")
                 .untilAsserted(() -> assertThat(broker.segments("old", 0)).isEqualTo(Map.of(segment(30), 0L)));
+    }
+
+    @Test
+    void aSlowConsumerLosesItsConnectionIfTheSegmentThatItGetsIsDeleted() throws Exception {
+        clients.createTopic("slow", 1, Map.of("segment.bytes", "20000000"));
+        send(clients, "slow", 24, 1_000_000);
+        try (RawClient slow = new RawClient(broker.kafkaPort(), 4096)) {
+            slow.send(ApiKeys.FETCH, 11, 1, fetchFromTheStart("slow", 24 << 20));
+            await("the response has begun")
+                    .until(() -> slow.socket().getInputStream().available() > 0);
+            try (Admin admin = clients.admin()) {
+                admin.deleteRecords(Map.of(new TopicPartition("slow", 0), RecordsToDelete.beforeOffset(24)))
+                        .all()
+                        .get();
+            }
+            await("the segment is deleted")
+                    .until(() -> !broker.segments("slow", 0).containsKey(segment(0)));
+
+            assertThatThrownBy(slow::receive).hasCauseInstanceOf(SocketException.class);
+        }
+        broker.awaitLog("closed: a response could not be sent");
     }
 
     /** A test of a broker that has its data on a disk of 48 MB, of which the flush log keeps up to half. */
@@ -255,16 +277,19 @@ class StorageIT {
         }
     }
 
+    private static FetchRequestData fetchFromTheStart(String topic, int bytes) {
+        var asked = new FetchRequestData.FetchTopic().setTopic(topic);
+        asked.partitions().add(new FetchRequestData.FetchPartition().setPartitionMaxBytes(bytes));
+        return new FetchRequestData().setMaxBytes(bytes).setTopics(List.of(asked));
+    }
+
     /**
      * The size of the records that a fetch from the start returns. Clients do not fetch from a partition without a
      * leader, so the test sends the request itself.
      */
     private static long recordBytes(BrokerProcess of, String topic) {
-        var asked = new FetchRequestData.FetchTopic().setTopic(topic);
-        asked.partitions().add(new FetchRequestData.FetchPartition().setPartitionMaxBytes(1 << 20));
-        var request = new FetchRequestData().setMaxBytes(1 << 20).setTopics(List.of(asked));
         try (RawClient client = new RawClient(of.kafkaPort())) {
-            client.send(ApiKeys.FETCH, 11, 1, request);
+            client.send(ApiKeys.FETCH, 11, 1, fetchFromTheStart(topic, 1 << 20));
             var partition = client.receive(11, 1, new FetchResponseData())
                     .responses()
                     .get(0)

@@ -22,7 +22,7 @@ class FirstSequenceCheckTest {
 
     @BeforeEach
     void changeTheLeader() {
-        firstSequence.elected(2, nowMs);
+        firstSequence.elected(nowMs);
     }
 
     @Test
@@ -59,13 +59,6 @@ class FirstSequenceCheckTest {
         assertThat(firstSequence.check(batch(7, 10), Sender.WithoutTransactions.OTHER, producers, nowMs))
                 .isEqualTo(ACCEPTED);
         assertThat(check(-1, -1)).isEqualTo(ACCEPTED);
-    }
-
-    @Test
-    void theFirstLeaderOfAPartitionRefusesNothing() {
-        firstSequence.elected(1, nowMs);
-
-        assertThat(check(7, 10)).isEqualTo(ACCEPTED);
     }
 
     @Test

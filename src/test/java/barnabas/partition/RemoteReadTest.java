@@ -15,6 +15,8 @@ import barnabas.log.AbortedBatches;
 import barnabas.log.ClosedSegment;
 import barnabas.records.RecordBatches;
 import barnabas.records.WireBytes;
+import barnabas.tier.NotLoadedException;
+import barnabas.tier.RemoteSearch;
 import barnabas.tier.SmallBlocks;
 import barnabas.transaction.EndRequest;
 import barnabas.transaction.JoinResult;
@@ -27,6 +29,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -446,6 +449,34 @@ class RemoteReadTest {
         keepOnlyTheTail();
         await("nothing waits").until(() -> tiered.remoteStatus().lagBytes() == 0);
         assertThat(read(tiered, 0, READ_UNCOMMITTED)).first().asString().startsWith("0 ");
+    }
+
+    @Test
+    void aSearchIsRepeatedIfItsSegmentsLeaveTheDiskMeanwhileButNotForEver() throws Exception {
+        LocalReplica replica = (LocalReplica) tiered;
+        Published before = await("the leader has a store").until(replica::published, now -> now.remote() != null);
+        OffsetAndTimestamp expected = listOffset(tiered, 0);
+        keepOnlyTheTail();
+        Published after = replica.published();
+
+        assertThat(searchWhile(List.of(before), after)).isEqualTo(expected);
+        assertThat(searchWhile(List.of(before, after, before, after, before), after)
+                        .error())
+                .isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
+    }
+
+    /** Searches for the first record in a replica that has one of these states at each look, and then the last. */
+    private static OffsetAndTimestamp searchWhile(List<Published> states, Published last) {
+        RemoteSearch inStore = new RemoteSearch(last.remote().reads());
+        return await("the store has delivered")
+                .ignoreException(NotLoadedException.class)
+                .until(
+                        () -> {
+                            Iterator<Published> coming = states.iterator();
+                            return new OffsetSearch(last, READ_UNCOMMITTED)
+                                    .searchLatest(() -> coming.hasNext() ? coming.next() : last, 0, inStore);
+                        },
+                        Objects::nonNull);
     }
 
     /** Rule U23. It waits for ten seconds. */

@@ -1,11 +1,13 @@
 package barnabas.gateway.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.gateway.transactions.RunningBroker.Topic;
 import barnabas.gateway.transactions.TransactionalClient.Answer;
 import barnabas.gateway.transactions.TransactionalClient.Identity;
+import java.io.EOFException;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -51,6 +53,28 @@ class OfflineCoordinatorTest {
             broker.repair(offline.name());
             await("the next transaction begins")
                     .until(() -> client.produce(12, committed.identity(), 0, orders, "pear") == Errors.NONE);
+        }
+    }
+
+    /** Rule X16. */
+    @Test
+    void aConnectionFromBeforeTheElectionIsClosedIfItBeginsWithTheEndOfAV1Transaction() throws Exception {
+        Topic topic = broker.createTopic("invoices");
+        Identity identity;
+        try (TransactionalClient client = broker.connect("office")) {
+            identity = client.init(4, Identity.NONE).identity();
+            assertThat(client.addPartition(3, identity, topic)).isEqualTo(Errors.NONE);
+        }
+        broker.restartWithout("__transaction_state");
+        try (TransactionalClient older = broker.connect("office")) {
+            assertThat(older.end(4, identity, true).error()).isNotEqualTo(Errors.NONE);
+            broker.repair("__transaction_state");
+            broker.awaitCoordinators();
+
+            assertThatThrownBy(() -> older.end(4, identity, true)).hasCauseInstanceOf(EOFException.class);
+        }
+        try (TransactionalClient newer = broker.connect("office")) {
+            assertThat(newer.end(4, identity, false).error()).isEqualTo(Errors.NONE);
         }
     }
 }

@@ -105,7 +105,7 @@ final class RunningBroker implements BeforeAllCallback, AfterAllCallback {
     }
 
     /** Their topics are created when a client looks for them. Kafka's clients wait for that. */
-    private void awaitCoordinators() throws Exception {
+    void awaitCoordinators() throws Exception {
         try (Producer<byte[], byte[]> producer = clients().producer(Map.of("transactional.id", "first"));
                 Admin admin = clients().admin()) {
             producer.initTransactions();

@@ -2,10 +2,7 @@ package barnabas.it.clients;
 
 import java.util.Set;
 
-/**
- * What goes wrong for a client on Apache Kafka too, and a race in Java's producer that only runs on Barnabas have
- * shown. {@code docs/reference/compatibility.md} has the causes.
- */
+/** What goes wrong for a client on Apache Kafka too. {@code docs/reference/compatibility.md} has the causes. */
 final class ClientFaults {
     private static final Set<Finding> NONE = Set.of();
     private static final Set<Finding> ANY = Set.of(Finding.values());
@@ -26,8 +23,7 @@ final class ClientFaults {
     private static Set<Finding> ofProducer(Library library, Situation situation, boolean overlaps) {
         boolean leaderChanges = situation == Situation.HAND_OVER || situation == Situation.KILLED_LEADER;
         return switch (library) {
-            case JAVA -> overlaps && situation == Situation.TOPIC_CREATED_AGAIN ? Set.of(Finding.STALLED) : NONE;
-            case LIBRDKAFKA, KAFKA_PYTHON -> NONE;
+            case JAVA, LIBRDKAFKA, KAFKA_PYTHON -> NONE;
             case KAFKAJS -> leaderChanges ? ANY : overlaps ? Set.of(Finding.REORDERED) : NONE;
             case PLATFORMATIC -> leaderChanges && overlaps
                     ? ANY
@@ -38,8 +34,8 @@ final class ClientFaults {
     private static Set<Finding> ofConsumer(Library library, Situation situation) {
         boolean stalls =
                 switch (library) {
-                    case JAVA, LIBRDKAFKA -> situation == Situation.TOPIC_CREATED_AGAIN;
-                    case KAFKA_PYTHON, KAFKAJS -> false;
+                    case JAVA, LIBRDKAFKA, KAFKA_PYTHON -> situation == Situation.TOPIC_CREATED_AGAIN;
+                    case KAFKAJS -> false;
                     case PLATFORMATIC -> Set.of(
                                     Situation.TOPIC_CREATED_AGAIN, Situation.ADDED_PARTITIONS, Situation.KILLED_LEADER)
                             .contains(situation);

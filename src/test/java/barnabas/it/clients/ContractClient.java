@@ -28,10 +28,7 @@ record ContractClient(Library library, String topic, Program program) implements
     static ContractClient start(Library library, Situation situation, String bootstrap, String topic, Path folder)
             throws Exception {
         List<String> arguments = List.of(
-                bootstrap,
-                topic,
-                Long.toString(situation.recordAgeMs()),
-                Long.toString(situation.metadataAgeMs(library)));
+                bootstrap, topic, Long.toString(situation.recordAgeMs()), Long.toString(situation.metadataAgeMs()));
         return new ContractClient(library, topic, library.start(folder.resolve(topic), arguments));
     }
 

@@ -17,13 +17,8 @@ enum Situation {
         return this == OLD_TIMESTAMPS ? Duration.ofDays(2).toMillis() : 0;
     }
 
-    /**
-     * By default, most clients would notice new partitions after five minutes. A consumer of kafka-python that has
-     * rebalanced while its topic was missing can stall, probably for the same time.
-     */
-    long metadataAgeMs(Library library) {
-        boolean hasToNotice =
-                this == ADDED_PARTITIONS || (this == TOPIC_CREATED_AGAIN && library == Library.KAFKA_PYTHON);
-        return hasToNotice ? 1000 : 0;
+    /** By default, most clients would notice new partitions after five minutes. */
+    long metadataAgeMs() {
+        return this == ADDED_PARTITIONS ? 1000 : 0;
     }
 }

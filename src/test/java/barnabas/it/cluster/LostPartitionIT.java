@@ -37,6 +37,8 @@ class LostPartitionIT {
                     .all()
                     .get(30, TimeUnit.SECONDS);
             cluster.awaitInSync(QUEUE, Duration.ofMinutes(1));
+            // If broker 3 has lost the first election, it would take over during a job, which then runs again.
+            cluster.electPreferredLeaders();
             for (Node node : doomed) {
                 node.kill();
             }

@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 
 /** A tiered topic that is also a queue and has an open transaction, and what its clients have to get. */
 final class MixedUse implements AutoCloseable {
@@ -28,7 +30,7 @@ final class MixedUse implements AutoCloseable {
     private final Cluster cluster;
     private List<String> committed = new ArrayList<>();
     private Set<String> done = new TreeSet<>();
-    private List<String> open = List.of();
+    private final List<String> open = new ArrayList<>();
     private int written;
     private Producer<byte[], byte[]> transactions;
 
@@ -48,7 +50,28 @@ final class MixedUse implements AutoCloseable {
         cluster.awaitOnlyInStore(TOPIC);
         restartProducer();
         transactions.beginTransaction();
-        open = send(transactions);
+        open.clear();
+        writeInTransaction();
+    }
+
+    void writeInTransaction() throws Exception {
+        open.addAll(send(transactions));
+    }
+
+    /** Returns when all these replicas are in sync, and the first one leads. */
+    void moveTo(List<Integer> replicas) throws Exception {
+        cluster.admin()
+                .alterPartitionReassignments(
+                        Map.of(new TopicPartition(TOPIC, 0), Optional.of(new NewPartitionReassignment(replicas))))
+                .all()
+                .get();
+        await("the move has ended").until(() -> cluster.admin()
+                .listPartitionReassignments()
+                .reassignments()
+                .get()
+                .isEmpty());
+        cluster.awaitInSync(TOPIC, Duration.ofMinutes(1));
+        cluster.electPreferredLeaders();
     }
 
     /** Aborts the transaction that the coordinator knows. */

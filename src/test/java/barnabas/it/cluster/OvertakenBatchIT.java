@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import barnabas.testkit.network.Channel;
 import barnabas.testkit.network.Way;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -87,10 +90,7 @@ class OvertakenBatchIT {
                 await().until(() -> metric(producer, "requests-in-flight") > 0);
                 killLeader(cluster, former, producer);
                 Thread.sleep(delay.toMillis());
-                double retries = metric(producer, "record-retry-total");
-                Future<RecordMetadata> second = send(producer, 0);
-                await("the next leader has answered")
-                        .until(() -> second.isDone() || metric(producer, "record-retry-total") > retries);
+                Future<RecordMetadata> second = sendAndAwaitResponse(producer);
                 assertThat(first).isNotDone();
 
                 cluster.network().reset(Way.CLIENTS, former.id(), Channel.KAFKA);
@@ -103,6 +103,54 @@ class OvertakenBatchIT {
                 producer.close(Duration.ZERO);
             }
         }
+    }
+
+    /** Decision 57. */
+    @Test
+    void aBatchForATopicThatIsCreatedAgainWaitsForAnEarlierOne() throws Exception {
+        try (Cluster cluster = Cluster.proxied().start();
+                Admin admin = cluster.clients().admin()) {
+            // The admin client sends its requests to the controller, so the test holds those to another broker.
+            int controller = cluster.controller().id();
+            int former = controller % 3 + 1;
+            createOn(admin, former, controller);
+            Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of("request.timeout.ms", 100_000));
+            try {
+                send(producer, 0).get();
+                send(producer, 1).get();
+                cluster.network().holdBoth(former, Way.CLIENTS, Channel.KAFKA);
+                Future<RecordMetadata> first = send(producer, 0);
+                await().until(() -> metric(producer, "requests-in-flight") > 0);
+                admin.deleteTopics(List.of(TOPIC)).all().get();
+                createOn(admin, controller, controller);
+                // The refusal of the old topic's id makes the producer ask for metadata.
+                send(producer, 1).get();
+                Future<RecordMetadata> second = sendAndAwaitResponse(producer);
+                assertThat(first).isNotDone();
+
+                cluster.network().heal();
+
+                assertThat(first.get(20, TimeUnit.SECONDS).offset())
+                        .isLessThan(second.get(20, TimeUnit.SECONDS).offset());
+            } finally {
+                producer.close(Duration.ZERO);
+            }
+        }
+    }
+
+    /** Each partition has one replica. */
+    private static void createOn(Admin admin, int first, int second) throws Exception {
+        admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(first), 1, List.of(second)))))
+                .all()
+                .get();
+    }
+
+    private static Future<RecordMetadata> sendAndAwaitResponse(Producer<byte[], byte[]> producer) {
+        double retries = metric(producer, "record-retry-total");
+        Future<RecordMetadata> sent = send(producer, 0);
+        await("the next leader has answered")
+                .until(() -> sent.isDone() || metric(producer, "record-retry-total") > retries);
+        return sent;
     }
 
     /** Kills the leader of partition 0, and waits until the producer knows the next one. */

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.cli.CommandRun;
 import barnabas.it.LiveFiles;
+import barnabas.it.disk.Machine;
 import barnabas.testkit.process.Folders;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -41,11 +42,19 @@ class RecoveryProceduresIT {
     }
 
     private void start(int brokers) throws Exception {
+        configure(brokers);
+        start();
+    }
+
+    private void configure(int brokers) {
         cluster = Cluster.barnabas(
                 brokers,
                 "tiering.store = \"" + store + "\"",
                 "log.retention-check-interval = 200ms",
                 "transactions.partitions = 1");
+    }
+
+    private void start() throws Exception {
         cluster.start();
         use = new MixedUse(cluster);
     }
@@ -98,6 +107,23 @@ class RecoveryProceduresIT {
             leader.kill();
             Folders.delete(leader.dataDir());
         });
+    }
+
+    @Test
+    void theDiskOfTheLeaderFailsAndIsRepaired() throws Exception {
+        configure(3);
+        try (Machine machine = new Machine(cluster.broker(1))) {
+            start();
+            use.moveTo(List.of(1, 2, 3));
+            losesNothing("a disk that fails at each flush", leader -> {
+                assertThat(leader.id()).isOne();
+                machine.fail(
+                        Machine.Call.FLUSH, Machine.Errno.EIO, leader.dataDir().toString());
+                use.writeInTransaction();
+                await("another broker leads").until(() -> cluster.leader(TOPIC, 0) != leader);
+                machine.repair();
+            });
+        }
     }
 
     @Test
@@ -157,6 +183,33 @@ class RecoveryProceduresIT {
         remote("restore jobs --as lost --history 1 --bootstrap " + cluster.bootstrap())
                 .succeeded();
         assertThat(cluster.clients().readValues("lost", "read_committed")).isEqualTo(lost);
+    }
+
+    @Test
+    void theBetterOfTwoSurvivorsIsChosen() throws Exception {
+        start(3);
+        Node behind = cluster.addBroker();
+        cluster.startStopped();
+        use.moveTo(List.of(1, 2, 3, 4));
+        assertThat(behind.terminate()).isZero();
+        use.begin();
+        killAll();
+
+        assertThat(endOfChoice(cluster.node(1))).isGreaterThan(endOfChoice(behind));
+        assertThat(RecoverCommand.recoverAlone(cluster, cluster.node(1)).exitCode())
+                .isZero();
+        cluster.startStopped();
+
+        use.commit();
+        use.check();
+    }
+
+    /** The column END of the queue, which has the verdict {@code choose} without brokers 2 and 3. */
+    private static long endOfChoice(Node survivor) throws Exception {
+        String said = recover(survivor, "--lost", "2,3").said();
+        Matcher row = Pattern.compile("jobs-0 +choose +\\[.*] +\\d+ +(\\d+)").matcher(said);
+        assertThat(row.find()).as(said).isTrue();
+        return Long.parseLong(row.group(1));
     }
 
     @Test
