@@ -425,7 +425,7 @@ final class LocalReplica implements Replica {
             long timestamp, Published asked, IsolationLevel isolation, @Nullable RemoteSearch inStore)
             throws NotLoadedException {
         try {
-            return new OffsetSearch(asked, isolation).searchLatest(this::published, timestamp, inStore);
+            return new OffsetSearch(asked, isolation).searchWithRetries(this::published, timestamp, inStore);
         } catch (RemoteDamageException damage) {
             return OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR);
         } catch (IOException broken) {

@@ -58,30 +58,30 @@ record OffsetSearch(Published now, IsolationLevel isolation) {
      * @param latest the replica's current state. Its starts may have moved while the search waited for the store
      * @param inStore how far earlier attempts have come; null if this leader has no remote side
      */
-    OffsetAndTimestamp searchLatest(Supplier<Published> latest, long timestamp, @Nullable RemoteSearch inStore)
+    OffsetAndTimestamp searchWithRetries(Supplier<Published> latest, long timestamp, @Nullable RemoteSearch inStore)
             throws IOException, NotLoadedException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             Published before = latest.get();
             if (!before.leads() || before.leaderEpoch() != now.leaderEpoch() || before.remote() != now.remote()) {
                 return OffsetAndTimestamp.refused(Errors.NOT_LEADER_OR_FOLLOWER);
             }
+            OffsetAndTimestamp found = new OffsetSearch(before, isolation).searchUnlessDeleted(timestamp, inStore);
             // A search misses the segments that are deleted under it, although the store may have their records.
-            try {
-                OffsetAndTimestamp found = new OffsetSearch(before, isolation).search(timestamp, inStore);
-                if (haveSameLocalStart(before, latest.get())) {
-                    return found;
-                }
-            } catch (NoSuchFileException gone) {
-                if (haveSameLocalStart(before, latest.get())) {
-                    throw gone;
-                }
+            if (found != null
+                    && latest.get().log().startOffset() == before.log().startOffset()) {
+                return found;
             }
         }
         return OffsetAndTimestamp.refused(Errors.OFFSET_NOT_AVAILABLE);
     }
 
-    private static boolean haveSameLocalStart(Published one, Published other) {
-        return one.log().startOffset() == other.log().startOffset();
+    private @Nullable OffsetAndTimestamp searchUnlessDeleted(long timestamp, @Nullable RemoteSearch inStore)
+            throws IOException, NotLoadedException {
+        try {
+            return search(timestamp, inStore);
+        } catch (NoSuchFileException deleted) {
+            return null; // the log reports a file that it still needs as damage instead
+        }
     }
 
     private OffsetAndTimestamp search(long timestamp, @Nullable RemoteSearch inStore)

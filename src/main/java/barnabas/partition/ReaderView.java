@@ -75,8 +75,7 @@ final class ReaderView {
     Published published() {
         LogView log = appender.view();
         long highWatermark = status.highWatermark();
-        // Retention can delete the beginning of an open transaction.
-        long lastStableOffset = Math.max(appender.producers().lastStableOffset(highWatermark), log.startOffset());
+        long lastStableOffset = lastStableOffset();
         long latestOffset = latestOffset();
         long logStart = logStart();
         if (remote != null && !(status.leads() && remote.leaderEpoch() == status.leaderEpoch())) {
@@ -98,6 +97,13 @@ final class ReaderView {
                 settings,
                 log,
                 remote);
+    }
+
+    long lastStableOffset() {
+        // Retention can delete the beginning of an open transaction.
+        return Math.max(
+                appender.producers().lastStableOffset(status.highWatermark()),
+                appender.view().startOffset());
     }
 
     /** The first offset that clients can read. Segments that are to be deleted count until they are gone. */

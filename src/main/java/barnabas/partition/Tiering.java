@@ -130,7 +130,7 @@ final class Tiering {
         return new LogOffsets(
                 node.starts().logStart(),
                 node.starts().localStart(),
-                readers.published().lastStableOffset(),
+                readers.lastStableOffset(),
                 readers.status().highWatermark());
     }
 
@@ -188,7 +188,7 @@ final class Tiering {
         } else if (uploads) {
             await(
                     leading,
-                    leading.upload(appender.view(), readers.published().lastStableOffset()),
+                    leading.upload(appender.view(), readers.lastStableOffset()),
                     next -> new RaftCommand.RemoteEndKnown(leading, next));
         }
     }
@@ -197,7 +197,7 @@ final class Tiering {
     private boolean isUploadDue() {
         LogView log = appender.view();
         ClosedSegment next = ClosedSegment.at(log, Math.max(nextUpload, log.startOffset()));
-        return next != null && next.endOffset() <= readers.published().lastStableOffset();
+        return next != null && next.endOffset() <= readers.lastStableOffset();
     }
 
     private <T> void await(RemotePartition leading, CompletionStage<T> work, Function<T, RaftCommand.OfStore> done) {

@@ -6,6 +6,8 @@ import barnabas.tier.SegmentComparison.Depth;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ final class CopyCheck {
     private volatile @Nullable Stop stop;
     private long stoppedNanos;
     private boolean isStopReported;
+    private long uncomparedFrom = Long.MAX_VALUE;
 
     /** @param wake runs when the first check has finished */
     CopyCheck(
@@ -72,14 +75,23 @@ final class CopyCheck {
         return stop;
     }
 
+    /** The first offset of the segments that wait for an open transaction. They may be of another history. */
+    long uncomparedFrom() {
+        return uncomparedFrom;
+    }
+
     /** Compares the segments that the newest listing has added. */
     Result run(LogView log) throws IOException {
         RemoteList.Known listed = list.current();
         LogOffsets offsets = list.offsets().upTo(log.endOffset());
-        // The others are neither adopted nor an obstacle until their transactions have ended here too.
-        List<RemoteSegment> candidates = listed.candidates(offsets.localStart()).stream()
-                .filter(each -> !offsets.hasOpenTransactionBefore(each.end(), epochs))
-                .toList();
+        // A segment is neither adopted nor an obstacle until its transactions have ended here too.
+        Map<Boolean, List<RemoteSegment>> byWaiting = listed.candidates(offsets.localStart()).stream()
+                .collect(Collectors.partitioningBy(each -> offsets.hasOpenTransactionBefore(each.end(), epochs)));
+        List<RemoteSegment> candidates = byWaiting.getOrDefault(false, List.of());
+        uncomparedFrom = byWaiting.getOrDefault(true, List.of()).stream()
+                .mapToLong(RemoteSegment::baseOffset)
+                .min()
+                .orElse(Long.MAX_VALUE);
         List<RemoteSegment> unknown = adoption.toCompare(candidates, offsets);
         for (RemoteSegment segment : unknown.subList(0, Math.min(unknown.size(), SEGMENTS_PER_TURN))) {
             try {

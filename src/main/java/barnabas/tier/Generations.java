@@ -39,14 +39,14 @@ final class Generations {
     }
 
     boolean hasCopies() throws IOException {
-        return areSupported() && list.current().aboveLocalStart().stream().anyMatch(this::mayBeCopy);
+        return areSupported()
+                && list.current().aboveLocalStart().stream().anyMatch(each -> mayBeCopy(each, list.offsets()));
     }
 
-    private boolean mayBeCopy(RemoteSegment segment) {
-        LogOffsets log = list.offsets();
+    private boolean mayBeCopy(RemoteSegment segment, LogOffsets log) {
         return segment.endOffset() > log.localStart()
+                && segment.endOffset() <= log.lastStableOffset()
                 && log.hasCommitted(segment.end(), epochs)
-                && !log.hasOpenTransactionBefore(segment.end(), epochs)
                 && !ofLostHistory.contains(segment.name());
     }
 
@@ -74,7 +74,9 @@ final class Generations {
         list.markOutdated();
         int deleted = 0;
         for (RemoteSegment segment : listing.segments()) {
-            if (segment.generation() >= generation || !mayBeCopy(segment)) {
+            // The log may have grown beyond the view, and a segment there cannot be compared.
+            if (segment.generation() >= generation
+                    || !mayBeCopy(segment, list.offsets().upTo(log.endOffset()))) {
                 continue;
             }
             if (isOfLostHistory(segment, log)) {

@@ -86,8 +86,9 @@ final class RemoteUpkeep {
         if (!shared.presence().isSharedBy(replicas) || copies.run(log) != CopyCheck.Result.PASSED) {
             return confirmed;
         }
+        long limit = Math.min(due, copies.uncomparedFrom());
         for (RemoteSegment segment : list.current().log().from(confirmed).segments()) {
-            if (segment.baseOffset() > confirmed || segment.endOffset() > due || !copies.confirm(segment, log)) {
+            if (segment.baseOffset() > confirmed || segment.endOffset() > limit || !copies.confirm(segment, log)) {
                 break;
             }
             confirmed = segment.endOffset();

@@ -460,9 +460,7 @@ class RemoteReadTest {
         Published after = replica.published();
 
         assertThat(searchWhile(List.of(before), after)).isEqualTo(expected);
-        assertThat(searchWhile(List.of(before, after, before, after, before), after)
-                        .error())
-                .isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
+        assertThat(searchWhile(List.of(before, before, before), after).error()).isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
     }
 
     /** Searches for the first record in a replica that has one of these states at each look, and then the last. */
@@ -474,7 +472,7 @@ class RemoteReadTest {
                         () -> {
                             Iterator<Published> coming = states.iterator();
                             return new OffsetSearch(last, READ_UNCOMMITTED)
-                                    .searchLatest(() -> coming.hasNext() ? coming.next() : last, 0, inStore);
+                                    .searchWithRetries(() -> coming.hasNext() ? coming.next() : last, 0, inStore);
                         },
                         Objects::nonNull);
     }

@@ -61,6 +61,7 @@ class OtherHistoryTest {
     private final List<Event> events = new CopyOnWriteArrayList<>();
     private final List<PartitionLog> opened = new ArrayList<>();
     private ObservedStore store;
+    private int segmentBatches = 4;
     private int featureLevel = FeatureLevel.NEWEST;
 
     /** A leader of a log whose batches all have {@link #EPOCH}, but for those that {@code epochs} names. */
@@ -76,7 +77,7 @@ class OtherHistoryTest {
             NavigableMap<Long, Integer> starts = new TreeMap<>(Map.of(0L, EPOCH));
             starts.putAll(epochs);
             Path files = Files.createDirectory(folder.resolve("log-" + opened.size()));
-            log = Logs.open(files, LogOptions.DEFAULT.withSegmentBytes(4 * BATCH_BYTES), 0);
+            log = Logs.open(files, LogOptions.DEFAULT.withSegmentBytes(segmentBatches * BATCH_BYTES), 0);
             opened.add(log);
             for (long offset = 0; offset < letters.length(); offset++) {
                 ByteBuffer batch = batch(offset, starts.floorEntry(offset).getValue(), letters.charAt((int) offset));
@@ -360,5 +361,30 @@ class OtherHistoryTest {
         leader.remote.follow(new LogOffsets(0, 0, NEWER.length(), NEWER.length()));
         assertThat(leader.uploadAll()).isEqualTo(16);
         assertThat(objects()).hasSize(4);
+    }
+
+    @Test
+    void localRecordsStayWhileASegmentThatOverlapsThemWaitsForAnOpenTransaction() throws IOException {
+        segmentBatches = 8;
+        new Leader("L".repeat(9), EPOCH).uploadAll();
+        segmentBatches = 4;
+        Leader olderCopy = new Leader(NEWER, EPOCH);
+        olderCopy.remote.follow(new LogOffsets(0, 0, 5, NEWER.length()));
+        result(olderCopy.remote.upload(olderCopy.log.view(), 5));
+
+        assertThat(olderCopy.confirmAll()).isZero();
+    }
+
+    @Test
+    void switchingOffKeepsWhatItCannotCompareBecauseTheLogHasGrownMeanwhile() throws IOException {
+        new Leader(LOST, EPOCH).uploadAll();
+        Leader olderCopy = new Leader("aaaa", EPOCH);
+        olderCopy.remote.follow(new LogOffsets(0, 0, NEWER.length(), NEWER.length()));
+
+        olderCopy.switchOff();
+
+        assertThat(stored().newest().log().segments())
+                .extracting(RemoteSegment::endOffset)
+                .containsExactly(8L, 12L);
     }
 }
