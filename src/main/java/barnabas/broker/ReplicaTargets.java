@@ -41,10 +41,7 @@ public final class ReplicaTargets {
             }
             voters.add(replica(registered));
         }
-        return new Retarget(
-                voters,
-                Set.of(),
-                replicaSet.isMoving() ? BalancePolicy.of(image).draining() : Set.of());
+        return new Retarget(voters, Set.of(), BalancePolicy.of(image).draining());
     }
 
     /**

@@ -50,13 +50,7 @@ final class SenderParts implements Brokers.Listener, TransactionSession.Owner {
                         options,
                         this);
         this.sender = new RecordSender(
-                actor,
-                brokers,
-                resolved.produce(),
-                connection.stallAfter(),
-                connection::newRetryBackoff,
-                this::onFailed,
-                transactions);
+                actor, brokers, resolved.produce(), connection::newRetryBackoff, this::onFailed, transactions);
     }
 
     /** @param metadata called now, and whenever there is newer metadata */

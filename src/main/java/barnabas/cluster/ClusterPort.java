@@ -87,6 +87,7 @@ public final class ClusterPort extends AbstractActor {
                         remotingAddress.getPort().orElseThrow()),
                 Math.max(artery.getBytes("maximum-frame-size"), artery.getBytes("maximum-large-frame-size")),
                 new RemotingSenders(system),
+                new HandshakeLimit(),
                 LogThrottle.ofPeers());
         CompletableFuture<Done> bound = new CompletableFuture<>();
         CompletableFuture<Done> unbound = new CompletableFuture<>();
@@ -154,6 +155,9 @@ public final class ClusterPort extends AbstractActor {
             getSender().tell(TcpMessage.abort(), getSelf());
         } else if (connections >= CONNECTIONS_MAX) {
             shared.warn(from.getAddress(), "connections=" + connections + " limit reached");
+            getSender().tell(TcpMessage.abort(), getSelf());
+        } else if (!shared.handshakes().allows(from.getAddress(), RemotingConnection.nowMs())) {
+            shared.warn(from.getAddress(), "it has connected too often in the last seconds");
             getSender().tell(TcpMessage.abort(), getSelf());
         } else {
             Accepted accepted = new Accepted(getSender(), channel, from.getAddress(), unauthenticated);

@@ -161,6 +161,7 @@ public final class QuorumJoinDecider implements JoinDecider {
         if (step instanceof BootstrapPromise.Join join) {
             LOG.info("this broker asks to join the cluster of {}", join.nodes());
             status.waitsFor("waits to join the cluster of " + BootstrapPromise.hostPorts(join.nodes()));
+            status.markAskedToJoin();
             watchForOtherCluster();
             return new JoinOtherSeedNodes(
                     join.nodes().stream().map(AddressFromURIString::parse).collect(Collectors.toSet()));

@@ -62,12 +62,17 @@ final class RemotingConnection extends AbstractActorWithTimers {
             InetSocketAddress akka,
             long frameBytesMax,
             RemotingSenders senders,
+            HandshakeLimit handshakes,
             LogThrottle<String> warnings) {
         void warn(InetAddress peer, String reason) {
-            if (warnings.tryAdmit(peer.getHostAddress(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
+            if (warnings.tryAdmit(peer.getHostAddress(), nowMs())) {
                 LOG.warn("cluster peer={} closed: {}", peer.getHostAddress(), reason);
             }
         }
+    }
+
+    static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private enum Signal {
@@ -192,6 +197,9 @@ final class RemotingConnection extends AbstractActorWithTimers {
 
     private void connect() {
         authenticated = true;
+        if (certificates != null) {
+            shared.handshakes().count(accepted.from(), nowMs());
+        }
         entry.remove();
         getTimers().cancel(Signal.DEADLINE);
         Tcp.get(getContext().getSystem())

@@ -14,6 +14,7 @@ public final class StartStatus implements Extension {
     private static final Id ID = new Id();
 
     private volatile boolean serving;
+    private volatile boolean askedToJoin;
     private volatile @Nullable String waitsFor;
 
     public static StartStatus of(ActorSystem system) {
@@ -27,6 +28,15 @@ public final class StartStatus implements Extension {
 
     public @Nullable String waitsFor() {
         return serving ? null : waitsFor;
+    }
+
+    void markAskedToJoin() {
+        askedToJoin = true;
+    }
+
+    /** Whether the broker has found a cluster of other brokers, and has asked to join it. */
+    public boolean hasAskedToJoin() {
+        return askedToJoin;
     }
 
     /** From now on, the broker serves clients. */

@@ -69,6 +69,10 @@ public final class NodeRows {
                     "kafka.listeners", ValueType.SECTION, ConfigFactory.empty())
             .doc("More listeners");
 
+    public static final Setting<Boolean> KAFKA_REBOOTSTRAP_PRODUCERS = ROWS.bool("kafka.rebootstrap-producers", false)
+            .doc("Whether Java's producers are told to connect to their bootstrap addresses again when a broker has"
+                    + " fallen silent.");
+
     static {
         ROWS.onlyKafka(ValueType.LIST, List.of())
                 .toolsName("listeners")

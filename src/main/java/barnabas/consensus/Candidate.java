@@ -75,7 +75,7 @@ final class Candidate extends Role {
     /** If two candidates granted each other's pre-votes and both went on, each would vote for itself. */
     @Override
     boolean yieldsTo(ReplicaId candidate) {
-        List<ReplicaId> voters = state.membership().voters();
+        List<ReplicaId> voters = state.candidateOrder();
         return preVote && voters.contains(candidate) && voters.indexOf(candidate) < voters.indexOf(state.self);
     }
 

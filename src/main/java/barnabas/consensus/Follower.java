@@ -227,12 +227,12 @@ final class Follower extends Role {
     }
 
     /**
-     * T5: this replica's rank among the live voters that it has not refused, in assignment order. The replica waits
+     * T5: this replica's rank among the live voters that it has not refused. The replica waits
      * this many times {@code staggerMs}.
      */
     private long rank() {
         long rank = 0;
-        for (ReplicaId voter : state.membership().voters()) {
+        for (ReplicaId voter : state.candidateOrder()) {
             if (voter.equals(state.self)) {
                 return rank;
             }

@@ -64,7 +64,8 @@ public sealed interface Input {
      *
      * @param voters in assignment order
      * @param learners replicas that copy the log and never vote
-     * @param draining brokers whose replicas leave even if that leaves only a majority (rule W4)
+     * @param draining brokers whose replicas leave even if that leaves only a majority (rule W4), and are the last
+     *     candidates (rule T5)
      */
     record Target(List<ReplicaId> voters, Set<ReplicaId> learners, Set<BrokerId> draining) implements Input {
         public Target {

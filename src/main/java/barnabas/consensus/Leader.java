@@ -450,6 +450,7 @@ final class Leader extends Role {
         boolean late = state.nowMs() >= transfer.untilMs();
         if (target == null || late) {
             handOver = null;
+            state.nextOwnHandOverMs = state.nowMs() + state.settings.pauseAfterFailedTransferMs();
             state.notice(Output.Notice.TRANSFER_FAILED);
             // T3: the target may still act on the TakeOver. In this epoch, that would violate the lease. In a new
             // epoch, the TakeOver is void.

@@ -89,6 +89,10 @@ final class MembershipChange {
      * ago, but may still lack the batch that has added it. So it gets one chance in any case (rule W13).
      */
     private Step handOver(Collection<Progress> followers, Predicate<Progress> isConnected) {
+        if (state.nowMs() < state.nextOwnHandOverMs) {
+            state.wakeAt(state.nextOwnHandOverMs);
+            return Step.NONE;
+        }
         for (ReplicaId successor : state.target().voters()) {
             boolean isNew = successor.equals(newVoter)
                     && followers.stream()

@@ -1,7 +1,9 @@
 package barnabas.consensus;
 
+import barnabas.model.BrokerId;
 import barnabas.model.Starts;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ final class ReplicaState {
      * and more requests would make it worse.
      */
     private int timedOutElections;
+
+    /** Outlasts a leadership, because a hand-over that fails can end in an election that this replica wins. */
+    long nextOwnHandOverMs = Long.MIN_VALUE;
 
     private Starts recordedStarts;
     private long ackThrough;
@@ -117,6 +122,16 @@ final class ReplicaState {
     /** Whether this replica, or another one on its broker, waits for a disk that hangs (rule T1). */
     boolean diskHangs() {
         return disk.hangs() || links().diskHangs();
+    }
+
+    /** The order in which voters become candidates (rule T5). A draining broker would soon hand over again. */
+    List<ReplicaId> candidateOrder() {
+        Set<BrokerId> draining = target().draining();
+        return draining.isEmpty()
+                ? membership().voters()
+                : membership().voters().stream()
+                        .sorted(Comparator.comparing(voter -> draining.contains(voter.broker())))
+                        .toList();
     }
 
     /** Whether a live broker announces that it leads the partition, in this epoch or a later one (rule T1). */

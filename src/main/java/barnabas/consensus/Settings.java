@@ -37,6 +37,11 @@ public record Settings(
     /** After three doublings, the average pause of 100 ms is still below the election timeout. */
     private static final int DOUBLINGS_MAX = 3;
 
+    /** A hand-over that fails has held back the writes for {@link #transferMs}. Clients get twice as long to work. */
+    long pauseAfterFailedTransferMs() {
+        return 2 * transferMs;
+    }
+
     long retryAfter(long random) {
         return retryMinMs + Math.floorMod(random, retryMaxMs - retryMinMs + 1);
     }

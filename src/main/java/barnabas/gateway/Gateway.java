@@ -58,6 +58,7 @@ public final class Gateway {
      * handlers of one API.
      *
      * @param features the current features, which ApiVersions reports
+     * @param losses those of silent brokers, of which clients are told
      * @param guards one for each API. Without a guard, only clients that may do everything may use an API
      */
     public static CompletionStage<Gateway> start(
@@ -66,6 +67,7 @@ public final class Gateway {
             Meters meters,
             Events events,
             Supplier<Features> features,
+            Losses losses,
             Collection<? extends ApiHandler<?, ?>> handlers,
             Collection<? extends Guard<?, ?>> guards) {
         List<ApiKeys> apis =
@@ -87,6 +89,7 @@ public final class Gateway {
                 new ByteBudget(half),
                 new ByteBudget(Math.min(UNAUTHENTICATED_BYTES_MAX, half / UNAUTHENTICATED_SHARE)),
                 ListenerContext.unauthenticatedOf(config.listener()),
+                () -> new LossSignals(losses, config.rebootstrapsProducers()),
                 meters,
                 new RateLimitedLog(LoggerFactory.getLogger(Gateway.class), events));
         return bind(system, config, shared);
@@ -99,7 +102,14 @@ public final class Gateway {
     public CompletionStage<Gateway> bindAdditional(String name, String host, int port, ListenerSecurity security) {
         return bind(
                 system,
-                new GatewayConfig(name, host, port, security, config.dispatcher(), config.limits()),
+                new GatewayConfig(
+                        name,
+                        host,
+                        port,
+                        security,
+                        config.dispatcher(),
+                        config.limits(),
+                        config.rebootstrapsProducers()),
                 shared.withListener(name, security));
     }
 

@@ -122,12 +122,14 @@ public final class LeaderWaits {
         return awaitLeaders(waiting, ELECTION_MAX);
     }
 
-    private boolean hasMajority(PartitionImage partition) {
+    /** Whether enough replicas are online to elect a leader. */
+    boolean hasMajority(PartitionImage partition) {
         return 2 * partition.replicas().stream().filter(leaders::isAlive).count()
                 > partition.replicas().size();
     }
 
-    private CompletionStage<Void> awaitLeaders(Deque<PartitionId> waiting, Duration atMost) {
+    /** @param waiting this method removes the partitions from it as they get leaders */
+    CompletionStage<Void> awaitLeaders(Deque<PartitionId> waiting, Duration atMost) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         poll(waiting, nanoTime.getAsLong() + atMost.toNanos(), done);
         return done;

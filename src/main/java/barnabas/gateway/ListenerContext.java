@@ -3,6 +3,7 @@ package barnabas.gateway;
 import barnabas.metrics.Meters;
 import barnabas.sockets.Unauthenticated;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -15,6 +16,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * @param responses the budget for unsent bytes. It is separate, so that slow readers cannot stop producers
  * @param unauthenticatedBytes the budget for what clients hold that have not authenticated yet
  * @param unauthenticated limits their number, on this listener
+ * @param signals creates what tells a new connection of the loss of silent brokers
  * @param meters counts requests and connections
  * @param log logs what clients do wrong
  */
@@ -28,6 +30,7 @@ record ListenerContext(
         ByteBudget responses,
         ByteBudget unauthenticatedBytes,
         Unauthenticated unauthenticated,
+        Supplier<LossSignals> signals,
         Meters meters,
         RateLimitedLog log) {
     /** More than on the other ports, because thousands of clients connect at the same moment when a broker is back. */
@@ -48,6 +51,7 @@ record ListenerContext(
                 responses,
                 unauthenticatedBytes,
                 unauthenticatedOf(name),
+                signals,
                 meters,
                 log);
     }

@@ -142,9 +142,9 @@ final class PendingRequest implements Reply<ApiMessage>, DeadLetterSuppression {
         }
     }
 
-    /** Changes the handler's response before it is sent. Called before the handler gets the request. */
+    /** Adds a change of the handler's response. Called before the handler gets the request. */
     void amend(Consumer<ApiMessage> change) {
-        amendment = change;
+        amendment = amendment == null ? change : amendment.andThen(change);
     }
 
     /** Answers instead of the handler. */

@@ -35,6 +35,7 @@ final class RequestDispatcher {
     private final InetAddress address;
     private final WireChannel channel;
     private final Session session;
+    private final LossSignals signals;
     private final CheckedCodecs codecs = new CheckedCodecs();
     private String software = "";
     /** What {@link ListenerContext#unauthenticatedBytes} counts for this connection. */
@@ -47,6 +48,7 @@ final class RequestDispatcher {
         this.shared = shared;
         this.address = address;
         this.channel = channel;
+        this.signals = shared.signals().get();
         this.session = new Session(
                 new Login(security.authentication()),
                 security.authorizer(),
@@ -157,23 +159,30 @@ final class RequestDispatcher {
                 codecs,
                 body);
         Reply<A> reply = (Reply<A>) (Reply<?>) pending;
-        if (request.permissions().areUnlimited()) {
+        if ((request.permissions().areUnlimited() || admit(request, pending))
+                && !signals.answersInstead(request, pending)) {
             handler.handle(request, reply);
-            return;
         }
-        Guard<Q, A> guard = (Guard<Q, A>) shared.guards().get(call.api());
+    }
+
+    /** Whether the client may send at least a part of the request. If not, the request is answered. */
+    @SuppressWarnings("unchecked")
+    private <Q extends ApiMessage, A extends ApiMessage> boolean admit(ApiRequest<Q> request, PendingRequest pending) {
+        Guard<Q, A> guard = (Guard<Q, A>) shared.guards().get(pending.call().api());
         Admission<A> admission =
                 guard == null ? new Admission.Refused<>(Errors.CLUSTER_AUTHORIZATION_FAILED) : guard.admit(request);
         if (admission instanceof Admission.Refused<A> refused) {
             pending.refuse(refused.error());
-        } else if (admission instanceof Admission.Closed<A> closed) {
-            reply.disconnect(closed.reason());
-        } else {
-            if (admission instanceof Admission.Amended<A> amended) {
-                pending.amend(response -> amended.change().accept((A) response));
-            }
-            handler.handle(request, reply);
+            return false;
         }
+        if (admission instanceof Admission.Closed<A> closed) {
+            pending.disconnect(closed.reason());
+            return false;
+        }
+        if (admission instanceof Admission.Amended<A> amended) {
+            pending.amend(response -> amended.change().accept((A) response));
+        }
+        return true;
     }
 
     /** Whether the client has a principal. If not, its login has failed. No response has an error for that. */

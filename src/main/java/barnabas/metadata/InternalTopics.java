@@ -1,11 +1,13 @@
 package barnabas.metadata;
 
 import barnabas.model.FeatureLevel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the controller creates the internal topic {@code __consumer_offsets} in a new cluster.
@@ -16,17 +18,19 @@ import org.apache.kafka.common.internals.Topic;
 public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor) {
     public static final InternalTopics NONE = new InternalTopics(0, 0);
 
-    /** Kafka's settings for {@code __transaction_state}. */
+    /** Kafka's size for the segments of both topics. */
+    private static final String KAFKAS_SEGMENT_BYTES = Integer.toString(100 * 1024 * 1024);
+
+    /** A new coordinator reads all that is not compacted, and each transaction writes several small records. */
+    private static final String SHORT_TRANSACTION_SEGMENT_BYTES = Integer.toString(2 * 1024 * 1024);
+
     private static final Map<String, String> TRANSACTION_CONFIGS = Map.of(
             TopicConfig.CLEANUP_POLICY_CONFIG,
             TopicConfig.CLEANUP_POLICY_COMPACT,
             TopicConfig.COMPRESSION_TYPE_CONFIG,
             "uncompressed",
             TopicConfig.SEGMENT_BYTES_CONFIG,
-            Integer.toString(100 * 1024 * 1024));
-
-    /** Kafka's size for the segments of {@code __consumer_offsets}. */
-    private static final String OFFSETS_SEGMENT_BYTES = Integer.toString(100 * 1024 * 1024);
+            SHORT_TRANSACTION_SEGMENT_BYTES);
 
     /** A new coordinator reads all that is not compacted, and acknowledgements of queues wait for it (rule Q10). */
     private static final String SHORT_OFFSETS_SEGMENT_BYTES = Integer.toString(8 * 1024 * 1024);
@@ -61,20 +65,27 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
                         "producer",
                         TopicConfig.SEGMENT_BYTES_CONFIG,
                         image.featureLevel() < FeatureLevel.QUEUES
-                                ? OFFSETS_SEGMENT_BYTES
+                                ? KAFKAS_SEGMENT_BYTES
                                 : SHORT_OFFSETS_SEGMENT_BYTES)));
     }
 
     /** What changes when the cluster rises to a level. A size that an operator has set stays. */
     static List<MetadataRecord> changesAt(int level, MetadataImage before) {
-        TopicImage offsets = before.topic(Topic.GROUP_METADATA_TOPIC_NAME);
-        if (before.featureLevel() >= FeatureLevel.QUEUES
-                || level < FeatureLevel.QUEUES
-                || offsets == null
-                || !OFFSETS_SEGMENT_BYTES.equals(offsets.configs().get(TopicConfig.SEGMENT_BYTES_CONFIG))) {
-            return List.of();
+        List<MetadataRecord> changes = new ArrayList<>();
+        if (before.featureLevel() < FeatureLevel.QUEUES && level >= FeatureLevel.QUEUES) {
+            changes.addAll(shorten(before.topic(Topic.GROUP_METADATA_TOPIC_NAME), SHORT_OFFSETS_SEGMENT_BYTES));
         }
-        return List.of(new MetadataRecord.TopicConfigChanged(
-                offsets.id(), Map.of(TopicConfig.SEGMENT_BYTES_CONFIG, SHORT_OFFSETS_SEGMENT_BYTES)));
+        if (before.featureLevel() < FeatureLevel.SHORT_TRANSACTION_SEGMENTS
+                && level >= FeatureLevel.SHORT_TRANSACTION_SEGMENTS) {
+            changes.addAll(shorten(before.topic(Topic.TRANSACTION_STATE_TOPIC_NAME), SHORT_TRANSACTION_SEGMENT_BYTES));
+        }
+        return changes;
+    }
+
+    private static List<MetadataRecord> shorten(@Nullable TopicImage topic, String segmentBytes) {
+        return topic == null || !KAFKAS_SEGMENT_BYTES.equals(topic.configs().get(TopicConfig.SEGMENT_BYTES_CONFIG))
+                ? List.of()
+                : List.of(new MetadataRecord.TopicConfigChanged(
+                        topic.id(), Map.of(TopicConfig.SEGMENT_BYTES_CONFIG, segmentBytes)));
     }
 }

@@ -51,6 +51,9 @@ public final class FeatureLevel {
     /** From this level on, objects in the store have generations, so that switching off deletes them all (rule U34). */
     public static final int STORE_GENERATIONS = 5;
 
+    /** Rising to this level shortens the segments of {@code __transaction_state}, so that coordinators load less. */
+    public static final int SHORT_TRANSACTION_SEGMENTS = 5;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 5;
 

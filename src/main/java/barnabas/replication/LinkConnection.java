@@ -161,6 +161,9 @@ final class LinkConnection extends AbstractActorWithTimers {
                     peerName,
                     refused ? "refuses connections" : "does not answer");
             router.notifyLinkChanged(remote.id());
+            if (!refused) {
+                router.notifySilenceListeners(remote);
+            }
         }
         // AFTER the peer knows of the end, so that those who have waited see the broker as lost.
         session.pendingEcho().onSessionEnded();

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -47,6 +48,7 @@ final class LinkRouter {
     private final BrokerRequests requests;
     private final CompletableFuture<BrokerId> fencedBy = new CompletableFuture<>();
     private final List<Consumer<TopicIdPartition>> leaderListeners = new CopyOnWriteArrayList<>();
+    private final List<BiConsumer<BrokerId, List<TopicIdPartition>>> silenceListeners = new CopyOnWriteArrayList<>();
     private final ConcurrentHashMap<BrokerId, Peer> peers = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<TopicIdPartition, RaftEndpoint> endpoints = new ConcurrentHashMap<>();
     /** Replicas whose disk hangs. */
@@ -202,10 +204,21 @@ final class LinkRouter {
             if (peer.checkSilence(now)) {
                 LOG.info("link broker-id={} counts as dead: the broker does not answer", peer.id());
                 notifyLinkChanged(peer.id());
+                notifySilenceListeners(peer);
             }
             allHeard &= peer.wasHeardWithin(halfTimeoutMs, now) || !peer.isKnown();
         }
         noneSilentUntilMs = allHeard ? now + halfTimeoutMs : now;
+    }
+
+    void addSilenceListener(BiConsumer<BrokerId, List<TopicIdPartition>> listener) {
+        silenceListeners.add(listener);
+    }
+
+    void notifySilenceListeners(Peer silent) {
+        List<TopicIdPartition> led =
+                silent.allAnnouncements().stream().map(Frame.InSync::partition).toList();
+        silenceListeners.forEach(listener -> listener.accept(silent.id(), led));
     }
 
     void fence(BrokerId broker, long incarnation) {

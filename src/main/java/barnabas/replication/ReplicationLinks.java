@@ -5,11 +5,13 @@ import barnabas.model.TopicIdPartition;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
@@ -151,4 +153,10 @@ public interface ReplicationLinks {
      * replicas: it should first check whether anything waits for this partition.
      */
     void addLeaderListener(Consumer<TopicIdPartition> listener);
+
+    /**
+     * Registers a listener that is notified whenever a broker counts as dead because of its silence (rule T4). The
+     * listener gets the partitions that the broker has led. It runs on the links' threads, so it must not block.
+     */
+    void addSilenceListener(BiConsumer<BrokerId, List<TopicIdPartition>> listener);
 }

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
@@ -189,5 +191,10 @@ public final class TcpReplicationLinks implements ReplicationLinks {
     @Override
     public void addLeaderListener(Consumer<TopicIdPartition> listener) {
         router.addLeaderListener(listener);
+    }
+
+    @Override
+    public void addSilenceListener(BiConsumer<BrokerId, List<TopicIdPartition>> listener) {
+        router.addSilenceListener(listener);
     }
 }

@@ -13,6 +13,7 @@ import barnabas.gateway.Gateway;
 import barnabas.gateway.GatewayConfig;
 import barnabas.gateway.Limits;
 import barnabas.gateway.ListenerSecurity;
+import barnabas.gateway.Losses;
 import barnabas.gateway.admin.AdminContext;
 import barnabas.gateway.admin.AdminHandlers;
 import barnabas.gateway.data.DescribeProducersHandler;
@@ -79,7 +80,11 @@ final class KafkaListeners {
 
     /** Binds the listeners, beginning with {@code barnabas.kafka}. Fails if an address is not available. */
     CompletionStage<List<Gateway>> start(
-            AdminContext context, GroupCoordinators coordinators, NodeQueues queues, TransactionContext transactions) {
+            AdminContext context,
+            GroupCoordinators coordinators,
+            NodeQueues queues,
+            TransactionContext transactions,
+            Losses losses) {
         return Gateway.start(
                         system.classicSystem(),
                         gateway(),
@@ -89,6 +94,7 @@ final class KafkaListeners {
                                 context.metadata().image().featureLevel(),
                                 config.transactions().version(),
                                 config.transactions().twoPhaseCommit()),
+                        losses,
                         handlers(context, coordinators, queues, transactions),
                         PermissionTable.create(
                                 () -> context.metadata().image(),
@@ -155,7 +161,8 @@ final class KafkaListeners {
                         limits.idleTimeout(),
                         limits.requestTimeout(),
                         limits.authenticationTimeout(),
-                        limits.requestTimeout()));
+                        limits.requestTimeout()),
+                config.rebootstrapsProducers());
     }
 
     private List<ApiHandler<?, ?>> handlers(

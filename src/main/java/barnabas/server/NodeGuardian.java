@@ -86,7 +86,7 @@ final class NodeGuardian {
 
     private record BrokerEnded(ActorRef<BrokerEntity.Command> broker) implements Command {}
 
-    /** Rule F4: the guardian starts the broker's own entity, and repeats this until the entity responds. */
+    /** Rule F4: the guardian checks this often whether the broker's own entity may start, and whether it may lead. */
     private static final Duration WAKE_EVERY = Duration.ofMillis(200);
 
     private static final Duration CLUSTER_CHECK_INTERVAL = Duration.ofSeconds(5);
@@ -118,6 +118,7 @@ final class NodeGuardian {
     private final CompletableFuture<Void> verified = new CompletableFuture<>();
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
     private final List<ActorRef<Done>> stopRequesters = new ArrayList<>();
+    private final WaitForAdmission admission = new WaitForAdmission();
     private long warnOutsideAt = System.nanoTime() + WARN_AFTER.toNanos();
     private boolean inOtherCluster;
     private @Nullable String restartReason;
@@ -308,13 +309,19 @@ final class NodeGuardian {
         timers.startTimerWithFixedDelay(new WakeBroker(), Duration.ZERO, WAKE_EVERY);
     }
 
-    /** A broker that its cluster does not admit starts again after a while. It must not lead anything until then. */
     private Behavior<Command> onWakeBroker() {
         Cluster cluster = Cluster.get(context.getSystem().classicSystem());
         boolean admitted = ClusterFormationActor.isAdmitted(cluster);
-        if (admitted && shards != null) {
+        WaitForAdmission.Step step = admission.next(admitted, parts.isLinkedToItsCluster(), System.nanoTime());
+        if (step != WaitForAdmission.Step.WAIT && broker == null && shards != null) {
             shards.startBroker();
-        } else if (!admitted && System.nanoTime() - warnOutsideAt > 0) {
+        }
+        if (step == WaitForAdmission.Step.RUN_WITHOUT_LEADING) {
+            parts.giveAwayLeaderships();
+        } else if (step == WaitForAdmission.Step.RUN && broker != null) {
+            timers.cancel(new WakeBroker());
+        }
+        if (!admitted && System.nanoTime() - warnOutsideAt > 0) {
             warnOutsideAt = System.nanoTime() + WARN_EVERY.toNanos();
             context.getLog()
                     .info(
@@ -327,7 +334,6 @@ final class NodeGuardian {
     }
 
     private Behavior<Command> onBrokerAwake(BrokerAwake awake) {
-        timers.cancel(new WakeBroker());
         if (!awake.broker().equals(broker)) {
             broker = awake.broker();
             context.watchWith(broker, new BrokerEnded(broker));

@@ -46,6 +46,8 @@ import barnabas.controller.ProducerIds;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.gateway.LeaderWaits;
+import barnabas.gateway.Losses;
+import barnabas.gateway.SilentBrokers;
 import barnabas.gateway.admin.AdminContext;
 import barnabas.gateway.transactions.TransactionContext;
 import barnabas.log.producer.ProducerLimits;
@@ -59,8 +61,10 @@ import barnabas.model.PartitionId;
 import barnabas.partition.FeedMemory;
 import barnabas.partition.FeedThrottle;
 import barnabas.partition.PartitionReplica;
+import barnabas.partition.Replica;
 import barnabas.partition.ReplicaCommand;
 import barnabas.partition.ReplicaContext;
+import barnabas.replication.ReplicationLinks;
 import barnabas.replication.TcpReplicationLinks;
 import barnabas.server.config.AkkaSettings;
 import barnabas.server.config.NodeConfig;
@@ -349,6 +353,17 @@ final class NodeParts {
                 && metadata.controllerLocation() == null;
     }
 
+    /** Whether this broker has asked to join an Akka cluster, and has a link to another broker. */
+    boolean isLinkedToItsCluster() {
+        return start.hasAskedToJoin()
+                && links.contacts().values().stream().anyMatch(ReplicationLinks.Contact::connected);
+    }
+
+    /** Begins a hand-over of each partition that this broker leads, unless one is under way. */
+    void giveAwayLeaderships() {
+        directory.all().stream().filter(replica -> replica.snapshot().leading()).forEach(Replica::handOver);
+    }
+
     /** Updates what a broker waits for that has a cluster, but does not serve clients yet. */
     void updateStartStatus() {
         if (storage.isFormed() && ClusterFormationActor.isAdmitted(Cluster.get(system.classicSystem()))) {
@@ -405,13 +420,17 @@ final class NodeParts {
         ids.prefetch();
         coordinators.takeProducerIdsFrom(ids);
         coordinators.setController(controller);
+        AdminContext context = adminContext(controller);
+        Losses losses = new Losses(System::nanoTime);
+        links.addSilenceListener(new SilentBrokers(cache::image, leaders, context.leaderWaits(), losses)::onSilent);
         // Kafka first, because HTTP takes longer to start.
         return new KafkaListeners(system, config, produceGate, meters, storage.events(), access, coldReads)
                 .start(
-                        adminContext(controller),
+                        context,
                         coordinators.groups(),
                         queues,
-                        new TransactionContext(cache, coordinators.transactions(), ids, coordinators.markers()))
+                        new TransactionContext(cache, coordinators.transactions(), ids, coordinators.markers()),
+                        losses)
                 .thenCompose(gateways -> {
                     runTimeSettings.setListeners(gateways);
                     return management.bind().thenApply(server -> new BoundListeners(gateways, server, config));

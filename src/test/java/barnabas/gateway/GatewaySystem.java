@@ -25,6 +25,12 @@ public final class GatewaySystem implements AutoCloseable {
     private final ActorSystem system = ActorSystem.create(
             "gateway-test", ConfigFactory.parseString(SETTINGS).withFallback(ConfigFactory.load()));
 
+    private final Losses losses = new Losses(System::nanoTime);
+
+    Losses losses() {
+        return losses;
+    }
+
     public ActorSystem system() {
         return system;
     }
@@ -34,10 +40,11 @@ public final class GatewaySystem implements AutoCloseable {
             Limits limits, Meters meters, Events events, IntSupplier featureLevel, List<ApiHandler<?, ?>> handlers) {
         return Gateway.start(
                         system,
-                        new GatewayConfig("127.0.0.1", 0, ListenerSecurity.OPEN, "pool", limits),
+                        new GatewayConfig("127.0.0.1", 0, ListenerSecurity.OPEN, "pool", limits, true),
                         meters,
                         events,
                         () -> Features.of(featureLevel.getAsInt()),
+                        losses,
                         handlers,
                         List.of())
                 .toCompletableFuture()

@@ -133,6 +133,10 @@ public final class TestBroker implements AutoCloseable {
         return "127.0.0.1:" + port();
     }
 
+    Losses losses() {
+        return actors.losses();
+    }
+
     public Gateway gateway() {
         return gateway;
     }

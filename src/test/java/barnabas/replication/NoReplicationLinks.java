@@ -5,12 +5,14 @@ import barnabas.model.TopicIdPartition;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
@@ -98,4 +100,7 @@ public class NoReplicationLinks implements ReplicationLinks {
 
     @Override
     public void addLeaderListener(Consumer<TopicIdPartition> listener) {}
+
+    @Override
+    public void addSilenceListener(BiConsumer<BrokerId, List<TopicIdPartition>> listener) {}
 }

@@ -68,13 +68,13 @@ public final class Fetcher {
     private final Positions positions;
     private final Map<TopicPartition, PartitionFetch> fetches = new LinkedHashMap<>();
     private final Map<TopicPartition, Long> unknownSinceMs = new HashMap<>();
-    private final Map<ChannelKey, Long> dueMsByChannel = new HashMap<>();
+    private final Set<ChannelKey> fetching = new HashSet<>();
     private boolean planDue;
     private boolean closed;
     private @Nullable Cancellable timer;
 
     /**
-     * @param stallAfter if a response is late by more than this, the client asks other brokers for the current leaders
+     * @param tick how often the leaders of partitions that have none are looked for
      * @param retryBackoff how long a partition pauses after a retriable error
      * @param waitsForTopics whether a partition that does not exist is waited for; otherwise it fails
      */
@@ -82,14 +82,14 @@ public final class Fetcher {
             Loop loop,
             Brokers brokers,
             ConsumeOptions options,
-            Duration stallAfter,
+            Duration tick,
             Duration retryBackoff,
             boolean waitsForTopics,
             Listener listener) {
         this.loop = loop;
         this.brokers = brokers;
         this.options = options;
-        this.tick = stallAfter;
+        this.tick = tick;
         this.retryMs = retryBackoff.toMillis();
         this.waitsForTopics = waitsForTopics;
         this.listener = listener;
@@ -202,14 +202,14 @@ public final class Fetcher {
     private void fetch(int node, List<PartitionFetch> ready, int buffer, long now) {
         ChannelKey longPoll = new ChannelKey(node, Lane.DATA);
         ChannelKey immediate = new ChannelKey(node, Lane.QUICK);
-        boolean bothFree = !dueMsByChannel.containsKey(longPoll) && !dueMsByChannel.containsKey(immediate);
+        boolean bothFree = !fetching.contains(longPoll) && !fetching.contains(immediate);
         if (bothFree && ready.size() > 1 && ready.stream().allMatch(PartitionFetch::isBehind)) {
             // The broker reads for one half while the other half's response is on its way.
             send(longPoll, options.maxWaitMs(), ready.subList(0, ready.size() / 2), buffer, now);
             send(immediate, 0, ready.subList(ready.size() / 2, ready.size()), buffer, now);
-        } else if (!dueMsByChannel.containsKey(longPoll)) {
+        } else if (!fetching.contains(longPoll)) {
             send(longPoll, options.maxWaitMs(), ready, buffer, now);
-        } else if (!dueMsByChannel.containsKey(immediate)) {
+        } else if (!fetching.contains(immediate)) {
             send(immediate, 0, ready, buffer, now);
         }
     }
@@ -220,7 +220,7 @@ public final class Fetcher {
             int bytes = Math.min(options.partitionBytesMax(), fetch.bytesToRequest(buffer, now));
             call.add(fetch, brokers.metadata(), bytes);
         }
-        dueMsByChannel.put(key, now + maxWaitMs);
+        fetching.add(key);
         brokers.send(
                 key.nodeId(),
                 key.lane(),
@@ -232,14 +232,14 @@ public final class Fetcher {
                         new Call.Reply() {
                             @Override
                             public void on(ApiMessage response, short version) {
-                                dueMsByChannel.remove(key);
+                                fetching.remove(key);
                                 onAnswer(key, call, (FetchResponseData) response);
                                 planSoon();
                             }
 
                             @Override
                             public void onFailure(RequestFailure failure) {
-                                dueMsByChannel.remove(key);
+                                fetching.remove(key);
                                 call.parts().values().forEach(part -> Fetcher.this.onFailure(part, failure));
                                 planSoon();
                             }
@@ -420,13 +420,7 @@ public final class Fetcher {
                 : Errors.LEADER_NOT_AVAILABLE;
     }
 
-    /** If a leader does not respond for long, there may be a new one. */
     private void onTick() {
-        long now = loop.nowMs();
-        boolean silent = dueMsByChannel.values().stream().anyMatch(untilMs -> now - untilMs > tick.toMillis());
-        if (silent) {
-            brokers.refreshSoon();
-        }
         for (PartitionFetch fetch : List.copyOf(fetches.values())) {
             if (!brokers.metadata().leader(fetch.partition()).isKnown()) {
                 retryLater(fetch, leaderlessError(fetch.partition()), "has no leader");

@@ -48,7 +48,6 @@ public final class ShareConsumption {
     private final Loop loop;
 
     private final ShareOptions share;
-    private final Duration stallAfter;
     private final Set<String> topics;
     private final Listener listener;
     private final Brokers brokers;
@@ -90,7 +89,6 @@ public final class ShareConsumption {
         this.loop = loop;
 
         this.share = share;
-        this.stallAfter = connection.stallAfter();
         this.topics = topics;
         this.listener = listener;
         this.prefetch = new Prefetch(share.bufferRecords());
@@ -276,7 +274,6 @@ public final class ShareConsumption {
         for (ShareSession session : sessions.values()) {
             session.checkConnection();
             session.locks.onTick(loop.nowMs());
-            needsMetadata |= session.isStalled(stallAfter);
         }
         if (needsMetadata) {
             brokers.refreshSoon();

@@ -98,11 +98,6 @@ final class ShareSession {
         return ended;
     }
 
-    /** Whether the broker owes a response for this much longer than a fetch waits. */
-    boolean isStalled(Duration stallAfter) {
-        return channel != null && channel.waitingSinceMs() < loop.nowMs() - options.maxWaitMs() - stallAfter.toMillis();
-    }
-
     /** Ends the session if its connection has closed while no request was in progress. */
     void checkConnection() {
         if (channel != null && brokers.channel(node, Lane.DATA) != channel) {

@@ -1,6 +1,7 @@
 package barnabas.client.net;
 
 import akka.actor.Cancellable;
+import barnabas.client.net.ConnectionOptions.Address;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One client's view of the cluster, and its connections. It keeps the metadata up to date, and has one channel to each
  * broker and {@link Lane} in use. After each failed connection to a broker, the pause before the next attempt grows.
+ *
+ * <p>While a broker owes a response for too long, the others are asked for metadata. When they no longer list that
+ * broker, all its channels are closed, so that their requests go elsewhere. A broker that is only slow is left alone.
  */
 public final class Brokers {
     /**
@@ -72,6 +76,7 @@ public final class Brokers {
     private final Map<ChannelKey, Long> reconnectAtMs = new HashMap<>();
     private final Set<String> topics = new HashSet<>();
     private final Backoff metadataRetries;
+    private final StallTimer stalls;
     private final List<Channel> bootstraps = new ArrayList<>();
     /** Requests for any broker, while no broker is known. */
     private final List<Call> awaitingBroker = new ArrayList<>();
@@ -81,7 +86,9 @@ public final class Brokers {
     private final long openedMs;
     private boolean allTopics;
     private boolean hasMetadata;
-    private boolean requestPending;
+    /** Where the current question for metadata waits for its response. Each question has a set of its own. */
+    private Set<Address> asked = new HashSet<>();
+
     private boolean refreshDue;
     private boolean closed;
     private int rotation;
@@ -98,6 +105,7 @@ public final class Brokers {
         this.options = options;
         this.listener = listener;
         this.metadataRetries = options.newRetryBackoff();
+        this.stalls = new StallTimer(loop, options, channels.values(), this::refreshSoon);
         this.openedMs = loop.nowMs();
     }
 
@@ -126,7 +134,7 @@ public final class Brokers {
 
     /** Requests metadata now. If a request is in progress, another one follows it. */
     public void refresh() {
-        if (requestPending) {
+        if (!asked.isEmpty()) {
             refreshDue = true;
         } else if (!closed) {
             requestMetadata();
@@ -136,12 +144,12 @@ public final class Brokers {
     /** Requests metadata soon, but at most once per retry back-off. */
     public void refreshSoon() {
         long sinceMs = loop.nowMs() - askedMs;
-        if (closed) {
+        if (closed || !asked.isEmpty()) {
             return;
         }
-        if (!requestPending && sinceMs >= options.retryBackoff().toMillis()) {
+        if (sinceMs >= options.retryBackoff().toMillis()) {
             requestMetadata();
-        } else if (!requestPending) {
+        } else {
             schedule(Duration.ofMillis(options.retryBackoff().toMillis() - sinceMs));
         }
     }
@@ -189,7 +197,7 @@ public final class Brokers {
      * as {@link #send} does.
      */
     public void sendToAny(Call call) {
-        Node node = pickNode();
+        Node node = pickNode(Set.of());
         if (node == null) {
             awaitingBroker.add(call);
         } else {
@@ -205,9 +213,7 @@ public final class Brokers {
     /** Closes all connections. Every request without a response fails. */
     public void close() {
         closed = true;
-        if (timer != null) {
-            timer.cancel();
-        }
+        stopTimer();
         new ArrayList<>(channels.values()).forEach(channel -> channel.close("the client is closed"));
         new ArrayList<>(bootstraps).forEach(channel -> channel.close("the client is closed"));
         List.copyOf(awaitingBroker).forEach(call -> fail(call, "was not sent: the client is closed", Duration.ZERO));
@@ -216,12 +222,17 @@ public final class Brokers {
     }
 
     private Channel connect(ChannelKey key, Node node) {
-        ConnectionOptions.Address address = options.addressOf(node);
+        Address address = options.addressOf(node);
         Channel channel = new Channel(loop, options, node.id() + " (" + address + ")", new Channel.Owner() {
             @Override
             public void onReady(Channel ready) {
                 reconnects.remove(key);
                 reconnectAtMs.remove(key);
+            }
+
+            @Override
+            public void onSent() {
+                stalls.onSent();
             }
 
             @Override
@@ -258,61 +269,70 @@ public final class Brokers {
         }
     }
 
-    private @Nullable Node pickNode() {
+    private @Nullable Node pickNode(Set<Address> except) {
         long now = loop.nowMs();
         List<Node> rotated = new ArrayList<>(metadata.nodes());
         Collections.rotate(rotated, rotation);
         // Silent and unreachable brokers come last. Among the others, connected ones come first.
         return rotated.stream()
+                .filter(node -> !except.contains(options.addressOf(node)))
                 .min(Comparator.comparingInt(node -> connectionCost(node.id(), now)))
                 .orElse(null);
     }
 
     private int connectionCost(int nodeId, long now) {
         Channel channel = channels.get(new ChannelKey(nodeId, Lane.CONTROL));
-        if (isSilent(nodeId, now) || reconnectAtMs.getOrDefault(new ChannelKey(nodeId, Lane.CONTROL), 0L) > now) {
+        if (isSilent(nodeId) || reconnectAtMs.getOrDefault(new ChannelKey(nodeId, Lane.CONTROL), 0L) > now) {
             return UNREACHABLE;
         }
         return channel != null && channel.isReady() ? 0 : 1;
     }
 
-    private boolean isSilent(int nodeId, long now) {
-        for (Lane lane : Lane.values()) {
-            Channel channel = channels.get(new ChannelKey(nodeId, lane));
-            if (channel != null
-                    && channel.waitingSinceMs() != Long.MAX_VALUE
-                    && now - channel.waitingSinceMs() > options.stallAfter().toMillis()) {
-                return true;
-            }
-        }
-        return false;
+    private boolean isSilent(int nodeId) {
+        return Stream.of(Lane.values())
+                .map(lane -> channels.get(new ChannelKey(nodeId, lane)))
+                .anyMatch(channel -> channel != null && stalls.isStalled(channel));
     }
 
     private void requestMetadata() {
-        requestPending = true;
         refreshDue = false;
         askedMs = loop.nowMs();
-        if (timer != null) {
-            timer.cancel();
-            timer = null;
-        }
+        askNext();
+    }
+
+    /** Asks one more broker, and again after each {@code stall-after}, without giving up the earlier ones. */
+    private void askNext() {
         rotation++;
         int known = metadata.nodes().size();
-        int bootstraps = options.bootstrap().size();
-        Node node = pickNode();
+        List<Address> addresses = new ArrayList<>(options.bootstrap());
         // KIP-899: after one failure for each known broker, the bootstrap addresses get their turn as well, because all
         // brokers may have moved.
-        if (node == null || (failures >= known && rotation % (known + bootstraps) >= known)) {
-            askBootstrap(options.bootstrap().get(rotation % bootstraps));
-        } else {
-            send(node.id(), Lane.CONTROL, metadataCall(answer -> {}));
+        boolean isTurnOfBootstrap = failures >= known && rotation % (known + addresses.size()) >= known;
+        Collections.rotate(addresses, -rotation);
+        addresses.removeAll(asked);
+        Node node = pickNode(asked);
+        schedule(options.stallAfter(), this::askNextIfUnanswered);
+        if (!addresses.isEmpty() && (node == null || isTurnOfBootstrap)) {
+            askBootstrap(addresses.get(0));
+        } else if (node != null) {
+            send(node.id(), Lane.CONTROL, metadataCall(options.addressOf(node)));
         }
     }
 
-    private void askBootstrap(ConnectionOptions.Address address) {
+    /** A timer can fire just before it is cancelled. */
+    private void askNextIfUnanswered() {
+        if (!closed && !asked.isEmpty()) {
+            askNext();
+        }
+    }
+
+    private void askBootstrap(Address address) {
         Channel channel = new Channel(loop, options, address.toString(), new Channel.Owner() {
             @Override
             public void onReady(Channel ready) {}
+
+            @Override
+            public void onSent() {}
 
             @Override
             public void onClosed(Channel gone, String reason) {
@@ -326,23 +346,32 @@ public final class Brokers {
             }
         });
         bootstraps.add(channel);
-        channel.send(metadataCall(answer -> channel.close("the response has arrived")));
+        channel.send(metadataCall(address));
         channel.open(links, address);
     }
 
-    private Call metadataCall(Consumer<MetadataResponseData> then) {
+    /** The first response to a question counts. A later one may be outdated. */
+    private Call metadataCall(Address to) {
+        Set<Address> question = asked;
+        question.add(to);
         long timeoutMs =
                 hasMetadata ? METADATA_TIMEOUT_MS : options.requestTimeout().toMillis();
         return Call.of(ApiKeys.METADATA, METADATA_VERSION_MAX, this::metadataCall, timeoutMs, new Call.Reply() {
             @Override
             public void on(ApiMessage response, short version) {
-                then.accept((MetadataResponseData) response);
-                onAnswer((MetadataResponseData) response);
+                if (question.contains(to)) {
+                    question.clear();
+                    asked = new HashSet<>();
+                    List.copyOf(bootstraps).forEach(channel -> channel.close("a response has arrived"));
+                    onAnswer((MetadataResponseData) response);
+                }
             }
 
             @Override
             public void onFailure(RequestFailure failure) {
-                Brokers.this.onFailure();
+                if (question.remove(to)) {
+                    Brokers.this.onFailure();
+                }
             }
         });
     }
@@ -363,7 +392,6 @@ public final class Brokers {
         if (closed) {
             return;
         }
-        requestPending = false;
         if (response.brokers().isEmpty()) {
             lastFailure = "a broker returned metadata without any brokers";
             onFailure();
@@ -378,30 +406,49 @@ public final class Brokers {
         } else {
             schedule(options.metadataMaxAge());
         }
+        closeChannelsToLostBrokers();
         List<Call> calls = List.copyOf(awaitingBroker);
         awaitingBroker.clear();
         calls.forEach(this::sendToAny);
         listener.onMetadata();
     }
 
+    /** A broker that still responds keeps its channels, because the one that does not list it may be wrong. */
+    private void closeChannelsToLostBrokers() {
+        List<Channel> lost = channels.entrySet().stream()
+                .filter(each -> metadata.node(each.getKey().nodeId()) == null
+                        && isSilent(each.getKey().nodeId()))
+                .map(Map.Entry::getValue)
+                .toList();
+        lost.forEach(channel -> channel.close("the broker does not respond, and the cluster no longer lists it"));
+    }
+
     private void onFailure() {
-        requestPending = false;
         failures++;
         if (closed) {
             return;
         }
         long waitedMs = loop.nowMs() - openedMs;
         if (!hasMetadata && waitedMs >= options.bootstrapTimeout().toMillis()) {
+            stopTimer();
             listener.onBroken(Failure.unreachable(lastFailure));
-        } else {
+        } else if (asked.isEmpty()) {
             schedule(metadataRetries.next());
         }
     }
 
     private void schedule(Duration delay) {
+        schedule(delay, this::refresh);
+    }
+
+    private void schedule(Duration delay, Runnable task) {
+        stopTimer();
+        timer = loop.after(delay, task);
+    }
+
+    private void stopTimer() {
         if (timer != null) {
             timer.cancel();
         }
-        timer = loop.after(delay, this::refresh);
     }
 }

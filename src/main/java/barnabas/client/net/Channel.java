@@ -16,10 +16,12 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -42,13 +44,17 @@ public final class Channel implements Link.Listener {
     interface Owner {
         void onReady(Channel channel);
 
+        /** The broker owes a further response. */
+        void onSent();
+
         void onClosed(Channel channel, String reason);
 
         /** TLS or SASL has failed, and would fail again with these settings. {@link #onClosed} follows. */
         void onRefused(Channel channel, String reason, RuntimeException cause);
     }
 
-    private record Sent(Call call, short version, int correlationId, long sentMs) {}
+    /** @param waitMs how long the broker may hold the request before it responds */
+    private record Sent(Call call, short version, int correlationId, long sentMs, int waitMs) {}
 
     private static final String SOFTWARE = "barnabas-client";
     private static final int API_VERSIONS_MAX = 3;
@@ -71,6 +77,7 @@ public final class Channel implements Link.Listener {
     /** The broker reads no request of this connection before this time, because of a quota (KIP-219). */
     private long throttledUntilMs = Long.MIN_VALUE;
 
+    private long respondedMs = Long.MIN_VALUE;
     private int correlationId;
     private boolean closed;
 
@@ -103,9 +110,9 @@ public final class Channel implements Link.Listener {
     }
 
     /** From when the broker owes the oldest response that is missing; {@link Long#MAX_VALUE} if none is missing. */
-    public long waitingSinceMs() {
+    long responseDueMs() {
         Sent oldest = sent.peekFirst();
-        return oldest == null ? Long.MAX_VALUE : timeoutStartMs(oldest);
+        return oldest == null ? Long.MAX_VALUE : Math.max(timeoutStartMs(oldest), respondedMs) + oldest.waitMs();
     }
 
     private long timeoutStartMs(Sent request) {
@@ -277,10 +284,11 @@ public final class Channel implements Link.Listener {
                 .setRequestApiVersion(version)
                 .setCorrelationId(id)
                 .setClientId(options.clientId());
-        List<WireBytes> pieces = WireMessage.frame(
-                header, call.api().requestHeaderVersion(version), call.body().of(version), version);
-        Sent request = new Sent(call, version, id, loop.nowMs());
+        ApiMessage body = call.body().of(version);
+        List<WireBytes> pieces = WireMessage.frame(header, call.api().requestHeaderVersion(version), body, version);
+        Sent request = new Sent(call, version, id, loop.nowMs(), waitMs(body));
         sent.add(request);
+        owner.onSent();
         scheduleTimeout(deadlineMs(request));
         if (link != null) {
             link.send(bytes(pieces));
@@ -288,6 +296,13 @@ public final class Channel implements Link.Listener {
                 link.whenSent(() -> onTaken(request));
             }
         }
+    }
+
+    private static int waitMs(ApiMessage request) {
+        if (request instanceof ShareFetchRequestData shared) {
+            return shared.maxWaitMs();
+        }
+        return request instanceof FetchRequestData fetch ? fetch.maxWaitMs() : 0;
     }
 
     private void onTaken(Sent request) {
@@ -345,6 +360,7 @@ public final class Channel implements Link.Listener {
             return;
         }
         sent.removeFirst();
+        respondedMs = loop.nowMs();
         int throttleMs = throttleMs(response);
         if (throttleMs > 0) {
             throttledUntilMs = loop.nowMs() + throttleMs;

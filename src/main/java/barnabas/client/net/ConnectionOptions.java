@@ -17,7 +17,7 @@ import org.apache.kafka.common.Node;
  * @param retryBackoffMax limit of this delay
  * @param metadataMaxAge the client requests the metadata again after this time
  * @param bootstrapTimeout the client gives up if no broker has ever responded for this long
- * @param stallAfter if a response takes longer, the client asks other brokers for the current leaders
+ * @param stallAfter if a response takes longer, the client asks other brokers whether this one is gone
  * @param frameMax size limit of a response in bytes
  * @param security TLS and SASL
  * @param createTopics whether a request for the metadata of an unknown topic may create it

@@ -5,7 +5,6 @@ import barnabas.client.net.Backoff;
 import barnabas.client.net.Brokers;
 import barnabas.client.net.Brokers.Lane;
 import barnabas.client.net.Call;
-import barnabas.client.net.Channel;
 import barnabas.client.net.Failure;
 import barnabas.client.net.Failure.Remedy;
 import barnabas.client.net.Loop;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +41,6 @@ public final class RecordSender {
     private final Loop loop;
     private final Brokers brokers;
     private final ProduceOptions options;
-    private final long stallMs;
     private final Supplier<Backoff> backoffs;
     private final Consumer<Failure> broken;
     private final Partitioner partitioner;
@@ -71,7 +68,6 @@ public final class RecordSender {
             Loop loop,
             Brokers brokers,
             ProduceOptions options,
-            Duration stallAfter,
             Supplier<Backoff> backoffs,
             Consumer<Failure> broken,
             @Nullable WriteGate gate) {
@@ -82,7 +78,6 @@ public final class RecordSender {
         this.unplaced = new UnplacedRecords(options);
         this.outcomes =
                 new ProduceOutcomes(loop, brokers, options, this::stateOf, weight -> bufferedBytes -= weight, gate);
-        this.stallMs = stallAfter.toMillis();
         this.backoffs = backoffs;
         this.broken = broken;
         this.partitioner = new Partitioner(options.batchBytes(), ThreadLocalRandom.current());
@@ -356,7 +351,6 @@ public final class RecordSender {
             // take its batches for repeated ones.
             identity = null;
         }
-        refreshIfLeaderStalls(now);
         if (bufferedBytes > 0) {
             startTick();
             drainSoon();
@@ -401,23 +395,5 @@ public final class RecordSender {
             gate.onLost(failure);
         }
         batch.failed(failure);
-    }
-
-    /** If a leader does not respond for long, there may be a new one. */
-    private void refreshIfLeaderStalls(long now) {
-        Set<Integer> nodes = new HashSet<>();
-        for (PartitionState state : partitionStates.values()) {
-            if (state.queue.hasInFlight()) {
-                nodes.add(brokers.metadata().leader(state.queue.partition()).nodeId());
-            }
-        }
-        for (int node : nodes) {
-            Channel channel = brokers.channel(node, Lane.DATA);
-            if (channel != null
-                    && channel.waitingSinceMs() != Long.MAX_VALUE
-                    && now - channel.waitingSinceMs() > stallMs) {
-                brokers.refreshSoon();
-            }
-        }
     }
 }

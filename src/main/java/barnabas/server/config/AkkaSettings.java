@@ -45,20 +45,10 @@ public final class AkkaSettings {
         Config all = node.config();
         return ConfigFactory.parseMap(derived(node))
                 .withFallback(all.getConfig("barnabas").withOnlyPath("akka"))
-                .withFallback(reconnectBackoff(node))
                 .withFallback(PartitionJournalActor.section(dataDir).atPath(JOURNAL))
                 .withFallback(all)
                 .withFallback(ConfigFactory.defaultReferenceUnresolved())
                 .resolve();
-    }
-
-    /**
-     * A short pause lets a broker that returns join sooner. But with TLS, Akka needs twelve handshakes for each pair of
-     * brokers. While connections are reset again and again, these would leave the links no time for theirs (decision 38).
-     */
-    private static Config reconnectBackoff(NodeConfig node) {
-        String pause = node.brokerCertificates() == null ? "200ms" : "1s";
-        return ConfigFactory.parseMap(Map.of("akka.remote.artery.advanced.outbound-restart-backoff", pause));
     }
 
     private static Map<String, Object> derived(NodeConfig node) {

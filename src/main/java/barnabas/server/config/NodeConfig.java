@@ -46,6 +46,7 @@ public record NodeConfig(
         Endpoint advertised,
         Protection protection,
         Map<String, Listener> listeners,
+        boolean rebootstrapsProducers,
         Security security,
         Endpoint management,
         Access access,

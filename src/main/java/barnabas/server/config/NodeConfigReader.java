@@ -89,6 +89,7 @@ record NodeConfigReader(Config node) {
                 advertised("kafka", endpoint(NodeRows.KAFKA_ADVERTISED_HOST, NodeRows.KAFKA_ADVERTISED_PORT), kafka),
                 protection,
                 listeners,
+                read(NodeRows.KAFKA_REBOOTSTRAP_PRODUCERS),
                 new SecurityReader(node).read(protections),
                 management,
                 access(),

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -15,6 +16,8 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBrok
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BrokersTest {
     private final ManualLoop loop = new ManualLoop();
@@ -62,6 +65,11 @@ class BrokersTest {
                         heard.add(failure.kind() + " " + failure.getMessage());
                     }
                 });
+    }
+
+    /** What the requests have ended with. A request that stalls also makes the client ask for metadata. */
+    private List<String> results() {
+        return heard.stream().filter(each -> !each.equals("metadata")).toList();
     }
 
     private void connect() {
@@ -183,10 +191,10 @@ class BrokersTest {
         fake.stall(true);
         brokers.send(2, Lane.DATA, new Call(asked.api(), asked.versionMax(), asked.body(), 1000, false, asked.reply()));
         loop.pass(Duration.ofMillis(999));
-        assertThat(heard).isEmpty();
+        assertThat(results()).isEmpty();
         fake.stall(false);
         loop.pass(Duration.ofSeconds(2));
-        assertThat(heard).containsExactly("answer v6");
+        assertThat(results()).containsExactly("answer v6");
     }
 
     @Test
@@ -194,7 +202,7 @@ class BrokersTest {
         connect();
         brokers.send(2, Lane.DATA, findCoordinator(1000));
         loop.pass(Duration.ofMillis(999));
-        assertThat(heard).isEmpty();
+        assertThat(results()).isEmpty();
         loop.pass(Duration.ofMillis(2));
         assertThat(heard).contains("UNKNOWN_OUTCOME FindCoordinator to broker=2 (h:9002): no response within ms=1000");
         assertThat(brokers.channel(2, Lane.DATA)).isNull();
@@ -231,10 +239,88 @@ class BrokersTest {
             return port == 9001 ? null : both();
         });
         brokers.send(1, Lane.DATA, findCoordinator(60_000));
-        loop.pass(Duration.ofMillis(700));
-        brokers.refresh();
+        loop.pass(Duration.ofMillis(499));
+        assertThat(asked).isEmpty();
         loop.pass(Duration.ofMillis(10));
         assertThat(asked).containsExactly(9002);
+    }
+
+    private static MetadataResponseData onlyTheSecond() {
+        MetadataResponseData response = both();
+        response.brokers().remove(response.brokers().find(1));
+        return response;
+    }
+
+    @Test
+    void aSilentBrokerLosesAllItsChannelsWhenTheOthersNoLongerListIt() {
+        connect();
+        fake.script(ApiKeys.FIND_COORDINATOR, (port, asked) -> new FindCoordinatorResponseData());
+        brokers.send(1, Lane.QUICK, findCoordinator(60_000));
+        loop.settle();
+        heard.clear();
+        fake.silence(9001);
+        brokers.send(1, Lane.CONTROL, findCoordinator(60_000));
+        loop.pass(Duration.ofSeconds(4));
+        assertThat(results()).as("a broker that is listed may only be slow").isEmpty();
+
+        fake.script(ApiKeys.METADATA, (port, asked) -> onlyTheSecond());
+        loop.pass(Duration.ofMillis(100));
+
+        assertThat(results()).singleElement().asString().contains("the cluster no longer lists it");
+        assertThat(brokers.channel(1, Lane.QUICK)).isNull();
+    }
+
+    @Test
+    void aBrokerThatRespondsKeepsItsChannelsAlthoughItIsNotListed() {
+        connect();
+        brokers.send(1, Lane.DATA, findCoordinator(60_000));
+        fake.script(ApiKeys.METADATA, (port, asked) -> onlyTheSecond());
+        brokers.refresh();
+        loop.pass(Duration.ofMillis(400));
+        fake.next().answer(new FindCoordinatorResponseData());
+        loop.pass(Duration.ofSeconds(5));
+
+        assertThat(heard).containsExactly("metadata", "answer v6");
+        assertThat(brokers.channel(1, Lane.DATA)).isNotNull();
+    }
+
+    @Test
+    void aFetchStallsOnlyAfterTheTimeThatItMayWait() {
+        connect();
+        Call.Reply reply = findCoordinator(0).reply();
+        brokers.send(
+                1,
+                Lane.DATA,
+                Call.of(ApiKeys.FETCH, 17, any -> new FetchRequestData().setMaxWaitMs(2000), 60_000, reply));
+        loop.pass(Duration.ofMillis(2499));
+        assertThat(heard).isEmpty();
+        loop.pass(Duration.ofMillis(2));
+        assertThat(heard).containsExactly("metadata");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9001, 9002})
+    void aSilentBootstrapAddressCostsHalfASecondAtMost(int silent) {
+        fake.listen(9001, 9002).script(ApiKeys.METADATA, (port, asked) -> both());
+        fake.silence(silent);
+        brokers.addTopics(Set.of("orders"));
+        loop.pass(Duration.ofMillis(501));
+        assertThat(heard).containsExactly("metadata");
+    }
+
+    @Test
+    void aSlowBootstrapAddressIsNotGivenUpWhenTheNextOneIsAsked() {
+        fake.listen(9001, 9002);
+        brokers.addTopics(Set.of("orders"));
+        loop.pass(Duration.ofSeconds(3));
+        assertThat(fake.unanswered()).as("each address is asked once").isEqualTo(2);
+
+        fake.next().answer(both());
+        fake.next().answer(onlyTheSecond());
+        loop.settle();
+
+        assertThat(heard).containsExactly("metadata");
+        assertThat(brokers.metadata().nodes()).hasSize(2);
     }
 
     @Test

@@ -77,6 +77,9 @@ public final class FakeBrokers implements Link.Opener {
 
         @Override
         public void send(ByteString frame) {
+            if (silent.contains(port)) {
+                return;
+            }
             ByteBuffer bytes = ByteBuffer.wrap(frame.toArray());
             bytes.getInt();
             ByteBuffer copy = bytes.duplicate();
@@ -145,6 +148,7 @@ public final class FakeBrokers implements Link.Opener {
     }
 
     private final ManualLoop loop;
+    private final Set<Integer> silent = new HashSet<>();
     private final Set<Integer> listening = new HashSet<>();
     private final Map<ApiKeys, BiFunction<Integer, Asked, ApiMessage>> scripts = new HashMap<>();
     private final ArrayDeque<Asked> unanswered = new ArrayDeque<>();
@@ -184,6 +188,11 @@ public final class FakeBrokers implements Link.Opener {
     public void kill(int port) {
         listening.remove(port);
         connections.stream().filter(each -> each.port == port).forEach(each -> each.drop("killed"));
+    }
+
+    /** From now on, the port's connections stay open, and nothing that is sent to it arrives. */
+    void silence(int port) {
+        silent.add(port);
     }
 
     /** Whether connections hold back what is sent from now on. {@code false} also releases what they hold. */

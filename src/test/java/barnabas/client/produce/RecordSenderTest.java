@@ -59,7 +59,6 @@ class RecordSenderTest {
                 brokers,
                 new ProduceOptions(
                         "none", 100, 0, 1 << 20, 10_000, waitForQuota, 30_000, 60_000, (short) -1, true, 5, true),
-                connection.stallAfter(),
                 () -> new Backoff(100, 1000),
                 failure -> heard.add(failure.message()),
                 gate);

@@ -174,21 +174,6 @@ class NodeConfigTest {
                 .isFalse();
     }
 
-    @Test
-    void akkaReconnectsLaterWithTlsUnlessThePauseIsSet(@TempDir Path dir) throws Exception {
-        Certificates certificates = new Certificates(dir);
-        certificates.key("broker", "dns:barnabas-broker");
-        String tls = "barnabas.tls { certificate = \"%1$s\", key = \"%2$s\", ca = \"%1$s\" }\n"
-                .formatted(certificates.pem("broker"), certificates.keyPem("broker"));
-        String pause = "akka.remote.artery.advanced.outbound-restart-backoff";
-
-        assertThat(AkkaSettings.of(of(""), dir).getDuration(pause)).hasMillis(200);
-        assertThat(AkkaSettings.of(of(tls), dir).getDuration(pause)).hasMillis(1000);
-        assertThat(AkkaSettings.of(of(tls + "barnabas." + pause + " = 300ms"), dir)
-                        .getDuration(pause))
-                .hasMillis(300);
-    }
-
     /** The keys at the top level replace environment variables. */
     @Test
     void theHashOfAPasswordTakesPrecedenceOverThePassword() {

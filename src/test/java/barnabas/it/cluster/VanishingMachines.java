@@ -1,0 +1,137 @@
+package barnabas.it.cluster;
+
+import static org.awaitility.Awaitility.await;
+
+import akka.actor.ActorSystem;
+import barnabas.it.Jobs;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Three brokers, each of which leads one partition of each topic, and clients of many kinds. A broker vanishes by
+ * SIGSTOP: it answers nothing, and none of its connections is reset. Broker 1 never vanishes.
+ */
+final class VanishingMachines implements AutoCloseable {
+    static final String INPUT = "input";
+    static final String OUTPUT = "output";
+    static final int PARTITIONS = 3;
+
+    /** The coordinator of all groups and transactions. */
+    static final int COORDINATOR = 2;
+
+    static final int OTHER = 3;
+    static final String NEW_STREAM = "our new stream";
+
+    private static final String STREAMS_OUTPUT = "streams-output";
+    private static final List<String> TOPICS = List.of(INPUT, OUTPUT, StreamProbes.COPIES, STREAMS_OUTPUT);
+    private static final List<String> INTERNAL_TOPICS = List.of("__consumer_offsets", "__transaction_state");
+
+    private final Cluster cluster;
+    private final Probes probes;
+    private final ActorSystem system = Jobs.newSystem();
+    private final StreamProbes streams;
+    private int trials;
+
+    /** @param clients a regular expression that is searched in the names of the clients */
+    VanishingMachines(Cluster cluster, String clients) {
+        this.cluster = cluster;
+        this.probes = new Probes(clients);
+        this.streams = new StreamProbes(cluster, probes, system);
+    }
+
+    static Cluster barnabas(boolean rebootstrapsProducers) {
+        return Cluster.barnabas(
+                "groups.offsets-partitions = 1",
+                "transactions.partitions = 1",
+                "kafka.rebootstrap-producers = " + rebootstrapsProducers);
+    }
+
+    static Cluster kafka() throws Exception {
+        return Cluster.kafka(
+                3, Map.of("offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1"));
+    }
+
+    void start(Path folder) throws Exception {
+        cluster.start();
+        Map<Integer, List<Integer>> replicas = Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
+        cluster.admin()
+                .createTopics(TOPICS.stream()
+                        .map(name -> new NewTopic(name, replicas))
+                        .toList())
+                .all()
+                .get();
+        placeCoordinators();
+        String staying = cluster.node(1).bootstrap();
+        JavaProbes java = new JavaProbes(cluster, probes);
+        streams.writeInput();
+        streams.start();
+        java.startConsumers();
+        java.startProducers(staying);
+        probes.add("kafka streams, one bootstrap address", PARTITIONS, read -> {
+            java.startKafkaStreams(staying, folder, STREAMS_OUTPUT);
+            streams.read(STREAMS_OUTPUT, read);
+        });
+    }
+
+    private void placeCoordinators() throws Exception {
+        try (var first = cluster.clients().producer(Map.of("transactional.id", "creates the topic"))) {
+            first.initTransactions();
+        }
+        cluster.admin().listConsumerGroupOffsets("creates the topic").all().get();
+        var replicas = Optional.of(new NewPartitionReassignment(List.of(COORDINATOR, OTHER, 1)));
+        for (String topic : INTERNAL_TOPICS) {
+            cluster.admin()
+                    .alterPartitionReassignments(Map.of(new TopicPartition(topic, 0), replicas))
+                    .all()
+                    .get();
+        }
+        restoreLeaders();
+    }
+
+    private void restoreLeaders() {
+        Stream.concat(TOPICS.stream(), INTERNAL_TOPICS.stream())
+                .forEach(topic -> cluster.awaitInSync(topic, Duration.ofMinutes(1)));
+        await("the preferred replicas lead").until(() -> {
+            cluster.electPreferredLeaders();
+            return INTERNAL_TOPICS.stream()
+                            .allMatch(topic -> cluster.leader(topic, 0).id() == COORDINATOR)
+                    && cluster.leader(INPUT, 1).id() == COORDINATOR
+                    && cluster.leader(INPUT, 2).id() == OTHER;
+        });
+    }
+
+    /** The longest wait of each client in milliseconds while this broker is gone; the patience at most. */
+    Map<String, Long> vanish(int broker, Duration patience) throws Exception {
+        restoreLeaders();
+        probes.awaitCalm();
+        cluster.node(broker).pause();
+        try {
+            CompletableFuture<Long> newStream = streams.startNewStream("new-" + trials++)
+                    .toCompletableFuture()
+                    .completeOnTimeout(patience.toMillis(), patience.toMillis(), TimeUnit.MILLISECONDS);
+            Map<String, Long> waits = probes.waitsMs(patience);
+            waits.put(NEW_STREAM, newStream.get());
+            return waits;
+        } finally {
+            cluster.node(broker).resume();
+        }
+    }
+
+    @Override
+    public void close() throws Exception {
+        try (cluster) {
+            probes.close();
+            system.terminate();
+            system.getWhenTerminated().toCompletableFuture().get(1, TimeUnit.MINUTES);
+        }
+    }
+}
