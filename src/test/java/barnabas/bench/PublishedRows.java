@@ -132,7 +132,7 @@ final class PublishedRows {
                 """
                 A producer with its defaults sends 500 records/s while a leader that is not the controller is killed with
                 `kill -9`. Apache Kafka waits for the broker's session to end, after 9 s by default. A broker that hangs, or
-                whose machine is gone, holds up a client for its `request.timeout.ms` with both.""",
+                whose machine is gone, resets no connection. [Failover](../operating/failover.md) says how long each client waits then.""",
                 List.of(
                         line("failover", "one of three brokers is killed", LONGEST_WAIT)
                                 .inReadme(),
@@ -141,6 +141,12 @@ final class PublishedRows {
                                         "one of three brokers is killed, with short sessions in Apache Kafka",
                                         LONGEST_WAIT)
                                 .inReadme(),
+                        line("vanished-consumer", "the machine of a broker is gone, Java's consumer", LONGEST_WAIT)
+                                .inReadme(),
+                        line(
+                                "vanished-producer",
+                                "the same, Java's producer, with `kafka.rebootstrap-producers` in Barnabas",
+                                LONGEST_WAIT),
                         line("restart-10GB", "one broker with a long log restarts after `kill -9`", RESTART)));
     }
 

@@ -347,7 +347,19 @@ public final class Rows {
                         title + "Apache Kafka's sessions end after 3 s",
                         three,
                         new Failover(),
-                        ratio(Figure.LONGEST_WAIT, 0.3, 0.06)));
+                        ratio(Figure.LONGEST_WAIT, 0.3, 0.06)),
+                vanished("consumer", "java consumer, protocol classic"),
+                vanished("producer", "java producer, one bootstrap address"));
+    }
+
+    private static Row vanished(String name, String client) {
+        return Row.of(
+                        "vanished-" + name,
+                        "a leader answers nothing and resets no connection, three brokers, Java's " + name,
+                        Systems.onlyOursFlushed(3),
+                        new VanishedMachine(client),
+                        ratio(Figure.LONGEST_WAIT, 0.083, 0.05))
+                .untuned();
     }
 
     private static List<Row> restart() {

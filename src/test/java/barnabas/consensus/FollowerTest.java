@@ -6,6 +6,7 @@ import barnabas.model.Position;
 import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FollowerTest {
@@ -271,6 +272,25 @@ class FollowerTest {
         bench.receive(new Message.VoteRequest(TWO, ONE, 3, true, new Position(1, 90), Message.NOT_HANDED_OVER));
 
         assertThat(bench.sent(Message.VoteRequest.class)).hasSize(2);
+    }
+
+    @Test
+    void theVoterOfADrainingBrokerBecomesACandidateAfterTheOthers() {
+        Bench bench = Bench.open(Bench.ALL, LogIntegrity.SOUND, 0, 1);
+        bench.nowMs += 1000;
+        bench.links.alive.addAll(Set.of(TWO.broker(), THREE.broker()));
+        bench.links.leads.put(TWO.broker(), 1);
+        bench.on(new Input.Target(Bench.ALL.voters(), Set.of(), Set.of(ONE.broker())));
+        bench.links.alive.remove(TWO.broker());
+
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.VoteRequest.class))
+                .as("it is the turn of the third")
+                .isEmpty();
+
+        bench.nowMs += 100;
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.VoteRequest.class)).isNotEmpty();
     }
 
     /** Replicas 1 and 2 ask each other for a pre-vote at the same time, and both grant it. */

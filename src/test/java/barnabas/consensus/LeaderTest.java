@@ -453,6 +453,30 @@ class LeaderTest {
         assertThat(bench.sent(Message.TakeOver.class)).containsExactly(new Message.TakeOver(ONE, four, 2, 12));
     }
 
+    @Test
+    void takesWritesForAWhileBeforeItRepeatsAHandOverOfAMove() {
+        Bench bench = serving();
+        bench.on(new Input.Propose(List.of(1)));
+        bench.flushed(0, 11);
+        bench.receive(bench.ack(TWO, 2, 11));
+        // The successor has all that is committed, but the next batch does not reach it.
+        bench.on(new Input.Propose(List.of(1)));
+        bench.flushed(0, 12);
+        bench.on(new Input.Target(List.of(TWO, THREE), Set.of()));
+        assertThat(admissionAfter(bench, 1999)).isEqualTo(RaftNode.Admission.PARKED);
+
+        assertThat(admissionAfter(bench, 1)).isEqualTo(RaftNode.Admission.OPEN);
+        assertThat(admissionAfter(bench, 3999)).isEqualTo(RaftNode.Admission.OPEN);
+        assertThat(admissionAfter(bench, 1)).isEqualTo(RaftNode.Admission.PARKED);
+    }
+
+    private static RaftNode.Admission admissionAfter(Bench bench, long ms) {
+        bench.nowMs += ms;
+        bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
+        bench.on(new Input.Tick());
+        return bench.replica.admission(bench.context());
+    }
+
     /** A leader of epoch 2 with a lease, both followers at its end, offset 10. */
     private static Bench serving() {
         Bench bench = Bench.leader(10, 1);

@@ -81,10 +81,14 @@ class FeatureLevelChangeTest {
     }
 
     private static String offsetsSegmentBytesAfterRaise(int from, int to, String before) {
+        return segmentBytesAfterRaise("__consumer_offsets", from, to, before);
+    }
+
+    private static String segmentBytesAfterRaise(String topic, int from, int to, String before) {
         MetadataImage image = Clusters.withTopic(
-                THREE.replay(new FeatureLevelRaised(from)), "__consumer_offsets", 1, Map.of("segment.bytes", before));
-        return Clusters.after(image, raise(image, to, Map.of(1, 3, 2, 3, 3, 3)))
-                .topic("__consumer_offsets")
+                THREE.replay(new FeatureLevelRaised(from)), topic, 1, Map.of("segment.bytes", before));
+        return Clusters.after(image, raise(image, to, Map.of(1, 5, 2, 5, 3, 5)))
+                .topic(topic)
                 .configs()
                 .get("segment.bytes");
     }
@@ -96,6 +100,14 @@ class FeatureLevelChangeTest {
         assertThat(offsetsSegmentBytesAfterRaise(1, 3, "104857600")).isEqualTo("8388608");
         assertThat(offsetsSegmentBytesAfterRaise(1, 2, "104857600")).isEqualTo("104857600");
         assertThat(offsetsSegmentBytesAfterRaise(2, 3, "50000000")).isEqualTo("50000000");
+    }
+
+    @Test
+    void levelFiveShortensTheSegmentsOfTheTransactionsUnlessAnOperatorHasSetThem() {
+        String topic = "__transaction_state";
+        assertThat(segmentBytesAfterRaise(topic, 4, 5, "104857600")).isEqualTo("2097152");
+        assertThat(segmentBytesAfterRaise(topic, 3, 4, "104857600")).isEqualTo("104857600");
+        assertThat(segmentBytesAfterRaise(topic, 4, 5, "50000000")).isEqualTo("50000000");
     }
 
     @Test

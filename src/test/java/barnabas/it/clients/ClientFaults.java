@@ -21,7 +21,7 @@ final class ClientFaults {
     }
 
     private static Set<Finding> ofProducer(Library library, Situation situation, boolean overlaps) {
-        boolean leaderChanges = situation == Situation.HAND_OVER || situation == Situation.KILLED_LEADER;
+        boolean leaderChanges = situation == Situation.HAND_OVER || situation.losesBroker();
         return switch (library) {
             case JAVA, LIBRDKAFKA, KAFKA_PYTHON -> NONE;
             case KAFKAJS -> leaderChanges ? ANY : overlaps ? Set.of(Finding.REORDERED) : NONE;
@@ -36,9 +36,9 @@ final class ClientFaults {
                 switch (library) {
                     case JAVA, LIBRDKAFKA, KAFKA_PYTHON -> situation == Situation.TOPIC_CREATED_AGAIN;
                     case KAFKAJS -> false;
-                    case PLATFORMATIC -> Set.of(
-                                    Situation.TOPIC_CREATED_AGAIN, Situation.ADDED_PARTITIONS, Situation.KILLED_LEADER)
-                            .contains(situation);
+                    case PLATFORMATIC -> situation == Situation.TOPIC_CREATED_AGAIN
+                            || situation == Situation.ADDED_PARTITIONS
+                            || situation.losesBroker();
                 };
         return stalls ? Set.of(Finding.STALLED) : NONE;
     }

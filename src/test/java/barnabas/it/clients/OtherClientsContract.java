@@ -34,6 +34,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 abstract class OtherClientsContract {
     private static final int RUNS = Integer.getInteger("clients.runs", 1);
     private static final String SITUATIONS = System.getProperty("clients.situations", ".*");
+
+    /** The default is long enough for the signals of rule C9. After 70 s, all clients have timed out by themselves. */
+    private static final Duration VANISHED_FOR = Duration.ofSeconds(Integer.getInteger("clients.vanished-seconds", 3));
+
     private static final int PARTITIONS = 3;
     private static final Duration IN_SYNC_MAX = Duration.ofSeconds(60);
     private static final String PRODUCER_AGE = "producer.id.expiration.ms";
@@ -133,6 +137,12 @@ abstract class OtherClientsContract {
             }
             case KILLED_LEADER -> {
                 trial.beginFurtherRecords();
+                cluster.node(1).kill();
+            }
+            case VANISHED_MACHINE -> {
+                trial.beginFurtherRecords();
+                cluster.node(1).pause();
+                Thread.sleep(VANISHED_FOR.toMillis());
                 cluster.node(1).kill();
             }
         }

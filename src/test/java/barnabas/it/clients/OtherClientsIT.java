@@ -8,6 +8,9 @@ import org.junit.jupiter.api.Tag;
 class OtherClientsIT extends OtherClientsContract {
     @Override
     Cluster newCluster() {
-        return Cluster.barnabas("topics.auto-create = false", "log.retention-check-interval = 500ms");
+        return Cluster.barnabas(
+                "topics.auto-create = false",
+                "log.retention-check-interval = 500ms",
+                "kafka.rebootstrap-producers = true");
     }
 }

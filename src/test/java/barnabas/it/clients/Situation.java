@@ -11,7 +11,13 @@ enum Situation {
     TOPIC_CREATED_AGAIN,
     ADDED_PARTITIONS,
     HAND_OVER,
-    KILLED_LEADER;
+    KILLED_LEADER,
+    /** A leader answers nothing and resets no connection, until its machine comes back without it. */
+    VANISHED_MACHINE;
+
+    boolean losesBroker() {
+        return this == KILLED_LEADER || this == VANISHED_MACHINE;
+    }
 
     long recordAgeMs() {
         return this == OLD_TIMESTAMPS ? Duration.ofDays(2).toMillis() : 0;

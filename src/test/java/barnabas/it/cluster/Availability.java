@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,16 +36,28 @@ final class Availability {
     /**
      * @param stallMin it may wait this long in any fault, for example for the session of a lost member
      * @param hasWorkedSince whether it has had a success for each of its partitions since this {@link System#nanoTime}
+     * @param isSignalled whether the other brokers tell it of a broker that has vanished
      */
-    record Client(String name, Duration requestTimeout, Duration stallMin, LongPredicate hasWorkedSince) {
+    record Client(
+            String name,
+            Duration requestTimeout,
+            Duration stallMin,
+            LongPredicate hasWorkedSince,
+            boolean isSignalled) {
+        Client(String name, Duration requestTimeout, Duration stallMin, LongPredicate hasWorkedSince) {
+            this(name, requestTimeout, stallMin, hasWorkedSince, false);
+        }
+
         Duration stallMax(Fault.Stall stall) {
             Duration max = Collections.max(List.of(stall.max, stallMin));
-            return stall == Fault.Stall.PAUSED ? max.plus(requestTimeout) : max;
+            boolean timesOut = stall == Fault.Stall.PAUSED || (stall == Fault.Stall.VANISHED && !isSignalled);
+            return timesOut ? max.plus(requestTimeout) : max;
         }
     }
 
     private final Cluster cluster;
     private final List<Client> clients;
+    private final Set<Fault.Stall> limitedStalls;
     private final Map<Node, Long> restarts = new HashMap<>();
     private final Map<String, Map<Fault.Stall, Long>> longestMs = new TreeMap<>();
     private final Anomalies anomalies = new Anomalies();
@@ -53,6 +66,11 @@ final class Availability {
     private Set<Node> touchedBefore = Set.of();
 
     Availability(Cluster cluster, List<Client> clients) {
+        this(cluster, clients, EnumSet.allOf(Fault.Stall.class));
+    }
+
+    private Availability(Cluster cluster, List<Client> clients, Set<Fault.Stall> limitedStalls) {
+        this.limitedStalls = limitedStalls;
         this.cluster = cluster;
         this.clients = List.copyOf(clients);
         cluster.nodes().forEach(node -> restarts.put(node, countRestarts(node)));
@@ -62,6 +80,14 @@ final class Availability {
     Availability and(Availability other) {
         return new Availability(
                 cluster, Stream.concat(clients.stream(), other.clients.stream()).toList());
+    }
+
+    /** For a load that uses up the processors: clients may wait this long after a kill, and for any time otherwise. */
+    Availability limitingOnlyKills(Duration max) {
+        List<Client> patient = clients.stream()
+                .map(client -> new Client(client.name(), client.requestTimeout(), max, client.hasWorkedSince()))
+                .toList();
+        return new Availability(cluster, patient, Set.of(Fault.Stall.KILLED));
     }
 
     static Duration requestTimeout(Map<String, ?> clientSettings) {
@@ -161,7 +187,7 @@ final class Availability {
                 .computeIfAbsent(client.name(), name -> new TreeMap<>())
                 .merge(fault.stall(), stall.toMillis(), Math::max);
         Duration max = client.stallMax(fault.stall());
-        if (stall.compareTo(max) > 0) {
+        if (stall.compareTo(max) > 0 && limitedStalls.contains(fault.stall())) {
             anomalies.add(client.name() + " waited " + stall.toMillis() + " ms during " + fault + ", and may wait "
                     + max.toMillis());
         }

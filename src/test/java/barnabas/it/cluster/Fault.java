@@ -36,7 +36,9 @@ enum Fault {
     /** All data to and from a leader is delayed. */
     DELAYS(Needs.PROXIES, Stall.DETOUR),
     /** A follower restarts with an empty data directory. */
-    WIPE_FOLLOWER(Needs.ALL_IN_SYNC, Stall.KILLED);
+    WIPE_FOLLOWER(Needs.ALL_IN_SYNC, Stall.KILLED),
+    /** The machine of a leader is gone: no data passes between it and any broker or client. */
+    VANISH_LEADER(Needs.PROXIES, Stall.VANISHED);
 
     /** The precondition of a fault. */
     enum Needs {
@@ -55,6 +57,8 @@ enum Fault {
         CUT_OFF(Duration.ofSeconds(5)),
         /** The client's request timeout is added, because only the silent broker has its connection. */
         PAUSED(Duration.ofSeconds(5)),
+        /** The same, but not for the clients that the other brokers tell of the loss (rule C9). */
+        VANISHED(Duration.ofSeconds(5)),
         /** There is no majority that clients reach. */
         NO_LIMIT(Duration.ofDays(1));
 

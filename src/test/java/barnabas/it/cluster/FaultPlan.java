@@ -68,7 +68,10 @@ final class FaultPlan {
     FaultPlan(long seed, int partitions, Set<Fault> kinds, Duration longest, Duration calm) {
         this.random = new Random(seed);
         this.partitions = partitions;
-        this.kinds = kinds;
+        this.kinds = EnumSet.copyOf(kinds);
+        if (longest.compareTo(LONGEST_IN_SOAK) < 0) {
+            this.kinds.remove(Fault.VANISH_LEADER); // it would end before most clients notice it
+        }
         this.longest = longest;
         this.calm = calm;
     }

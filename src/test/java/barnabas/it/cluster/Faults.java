@@ -108,6 +108,10 @@ final class Faults {
             heals.add(begin(fault, step));
             return availability.watch(fault);
         }
+        if (fault.stall() == Fault.Stall.VANISHED) {
+            // No signal reaches a consumer whose partitions are all on the lost broker.
+            cluster.electPreferredLeaders();
+        }
         // Resets and restarts in turn are over when begin returns.
         Availability.Watch watch = availability.watch(fault);
         try {
@@ -167,6 +171,10 @@ final class Faults {
             case CUT_LINKS -> isolate(leader, Channel.LINK);
             case CUT_AKKA -> isolate(leader, Channel.CLUSTER);
             case CUT_CLIENTS -> network.holdBoth(Way.CLIENTS, leader.id(), Channel.KAFKA);
+            case VANISH_LEADER -> {
+                isolate(leader, BETWEEN_BROKERS);
+                network.holdBoth(Way.CLIENTS, leader.id(), Channel.KAFKA);
+            }
             case DELAYS -> others.forEach(other -> {
                 network.delay(leader.id(), other.id(), DELAY, BETWEEN_BROKERS);
                 network.delay(other.id(), leader.id(), DELAY, BETWEEN_BROKERS);

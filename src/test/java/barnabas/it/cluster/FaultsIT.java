@@ -26,7 +26,7 @@ class FaultsIT {
     private enum Load {
         /** Leaves some of two processors idle. Otherwise the clients' stalls would measure the test. */
         LIGHT(30, 30, 0.5),
-        /** More appends are under way in each fault, and kills hit brokers that still recover. Stalls have no limit. */
+        /** More appends are under way in each fault, and kills hit brokers that still recover. Only kills have a limit. */
         HEAVY(150, 150, 2);
 
         final int busyRecordsPerSecond;
@@ -48,6 +48,11 @@ class FaultsIT {
      * limit of a kill before it sends its first request to another broker (rule C8).
      */
     private static final Map<String, Object> CONSTANT_BACKOFF = Map.of("retry.backoff.max.ms", 100);
+
+    private static final Duration HEAVY_KILL_MAX = Duration.ofSeconds(5);
+
+    /** Longer than a consumer that gets a signal may wait. */
+    private static final Duration VANISHED_FOR = Duration.ofSeconds(6);
 
     private static final int LOG_SHOWN = 12_000;
     private static final long SEED = Long.getLong("faults.seed", 1);
@@ -146,10 +151,13 @@ class FaultsIT {
                 Workload idle = new Workload(cluster, "idle", load.idlePartitions)) {
             idle.tail("latest").tail("none").write("rare", Workload.DEFAULTS, load.idleRecordsPerSecond);
             startClients(busy, load);
-            Availability availability = load == Load.LIGHT ? busy.availability() : new Availability(cluster, List.of());
+            Availability availability = load == Load.LIGHT
+                    ? busy.availability()
+                    : busy.availability().limitingOnlyKills(HEAVY_KILL_MAX);
             Run run = new Run(cluster, busy, availability).beside(idle);
             try (RepeatedRequest ignored = Requests.deleteWhatAllHaveRead(cluster.clients(), idle.history(), emptied)) {
-                run.faults(plan, length);
+                run.step(FaultPlan.Step.of(Fault.VANISH_LEADER, VANISHED_FOR));
+                run.faults(plan, length.minus(VANISHED_FOR));
             }
             Run.Report report = run.report();
             Verdict ofIdle = idle.verdict();

@@ -39,7 +39,8 @@ class GroupFaultsIT {
             Fault.CUT_TO_LEADER,
             Fault.CUT_LINKS,
             Fault.CUT_AKKA,
-            Fault.RESETS);
+            Fault.RESETS,
+            Fault.VANISH_LEADER);
 
     @Test
     void committedOffsetsSurviveHalfAMinuteOfFaultsOfTheCoordinator() throws Exception {

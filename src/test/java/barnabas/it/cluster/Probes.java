@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -93,8 +92,7 @@ final class Probes implements AutoCloseable {
     Map<String, Long> waitsMs(Duration patience) {
         long began = System.nanoTime();
         long since = began + UNDER_WAY_MAX.toNanos();
-        BooleanSupplier allWork = () -> gaps.values().stream().allMatch(each -> each.allAckedSince(since));
-        while (!allWork.getAsBoolean() && System.nanoTime() - began < patience.toNanos()) {
+        while (!allHaveWorkedSince(since) && System.nanoTime() - began < patience.toNanos()) {
             LockSupport.parkNanos(INTERVAL.toNanos());
         }
         assertThat(failures).isEmpty();
@@ -102,6 +100,10 @@ final class Probes implements AutoCloseable {
         gaps.forEach((name, own) ->
                 waits.put(name, own.allAckedSince(since) ? own.lap().millis() : patience.toMillis()));
         return waits;
+    }
+
+    boolean allHaveWorkedSince(long nanos) {
+        return gaps.values().stream().allMatch(each -> each.allAckedSince(nanos));
     }
 
     @Override

@@ -60,6 +60,10 @@ class QueueFaultsIT {
             queues.addGroup("delayed", new Rules(4, false, true, true), MEMBERS);
             queues.addGroup("ordered", new Rules(4, true, true, true), MEMBERS);
             queues.addSteadyGroup(STEADY, new Rules(10, false, false, false));
+            if (longestFault.equals(FaultPlan.LONGEST_IN_SOAK)) {
+                // Only the long history has machines that vanish.
+                queues.addPatientGroup("patient", new Rules(10, false, false, false));
+            }
             queues.startWriting(Duration.ofMillis(30));
             passFaults(cluster, queues, length);
             queues.finishAndCheck();

@@ -37,7 +37,6 @@ final class QueueWorkload implements AutoCloseable {
     /** Members stall and crash, and their records wait for their sessions. */
     private static final Duration CRASH_STALL = Duration.ofSeconds(4 + 3);
 
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration GOES_ON_MAX = Duration.ofSeconds(60);
 
     private final Cluster cluster;
@@ -64,6 +63,14 @@ final class QueueWorkload implements AutoCloseable {
     void addSteadyGroup(String name, Rules rules) throws Exception {
         WorkingGroup group = createGroup(name, rules);
         group.calmDown();
+        group.join(1);
+    }
+
+    /** The same with a member that has the default timeouts. */
+    void addPatientGroup(String name, Rules rules) throws Exception {
+        WorkingGroup group = createGroup(name, rules);
+        group.calmDown();
+        group.useDefaultTimeouts();
         group.join(1);
     }
 
@@ -99,7 +106,7 @@ final class QueueWorkload implements AutoCloseable {
                 groups.stream()
                         .map(group -> new Availability.Client(
                                 group.name(),
-                                REQUEST_TIMEOUT,
+                                group.requestTimeout(),
                                 group.isCalm() ? Availability.COORDINATOR_STALL : CRASH_STALL,
                                 nanos -> hasConfirmedSince(group, nanos)))
                         .toList());

@@ -178,7 +178,11 @@ final class Reader implements AutoCloseable {
     /** For a reader whose partitions all get records all the time. */
     Availability.Client asClient() {
         return new Availability.Client(
-                "reader " + name, Availability.DEFAULT_TIMEOUT, Duration.ZERO, gaps::allAckedSince);
+                "reader " + name,
+                Availability.DEFAULT_TIMEOUT,
+                Duration.ZERO,
+                gaps::allAckedSince,
+                partitions.size() > 1);
     }
 
     String name() {

@@ -44,6 +44,20 @@ class VanishedMachineTrialsIT {
         }
     }
 
+    @Test
+    void aMajorityThatIsLinkedAgainTakesWritesWithinThreeSeconds(@TempDir Path folder) throws Exception {
+        Samples waits = new Samples("from the link until writes go on");
+        try (VanishingMachines machines = new VanishingMachines(VanishingMachines.barnabas(false), "our producer")) {
+            machines.start(folder);
+            for (int trial = 0; trial < TRIALS; trial++) {
+                waits.add(machines.loseAndRegainTheMajority());
+            }
+        } finally {
+            System.out.println(waits);
+        }
+        assertThat(waits.percentile(100)).isLessThanOrEqualTo(3000);
+    }
+
     private static void check(String client, Samples waits) {
         if (client.startsWith("our ")) {
             assertThat(waits.percentile(100)).as(client).isLessThanOrEqualTo(3000);

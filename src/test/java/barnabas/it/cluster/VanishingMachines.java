@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
  * Three brokers, each of which leads one partition of each topic, and clients of many kinds. A broker vanishes by
  * SIGSTOP: it answers nothing, and none of its connections is reset. Broker 1 never vanishes.
  */
-final class VanishingMachines implements AutoCloseable {
+public final class VanishingMachines implements AutoCloseable {
     static final String INPUT = "input";
     static final String OUTPUT = "output";
     static final int PARTITIONS = 3;
@@ -28,9 +28,10 @@ final class VanishingMachines implements AutoCloseable {
     /** The coordinator of all groups and transactions. */
     static final int COORDINATOR = 2;
 
-    static final int OTHER = 3;
+    public static final int OTHER = 3;
     static final String NEW_STREAM = "our new stream";
 
+    private static final Duration POLL = Duration.ofMillis(20);
     private static final String STREAMS_OUTPUT = "streams-output";
     private static final List<String> TOPICS = List.of(INPUT, OUTPUT, StreamProbes.COPIES, STREAMS_OUTPUT);
     private static final List<String> INTERNAL_TOPICS = List.of("__consumer_offsets", "__transaction_state");
@@ -42,25 +43,25 @@ final class VanishingMachines implements AutoCloseable {
     private int trials;
 
     /** @param clients a regular expression that is searched in the names of the clients */
-    VanishingMachines(Cluster cluster, String clients) {
+    public VanishingMachines(Cluster cluster, String clients) {
         this.cluster = cluster;
         this.probes = new Probes(clients);
         this.streams = new StreamProbes(cluster, probes, system);
     }
 
-    static Cluster barnabas(boolean rebootstrapsProducers) {
+    public static Cluster barnabas(boolean rebootstrapsProducers) {
         return Cluster.barnabas(
                 "groups.offsets-partitions = 1",
                 "transactions.partitions = 1",
                 "kafka.rebootstrap-producers = " + rebootstrapsProducers);
     }
 
-    static Cluster kafka() throws Exception {
+    public static Cluster kafka() throws Exception {
         return Cluster.kafka(
                 3, Map.of("offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1"));
     }
 
-    void start(Path folder) throws Exception {
+    public void start(Path folder) throws Exception {
         cluster.start();
         Map<Integer, List<Integer>> replicas = Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
         cluster.admin()
@@ -110,7 +111,7 @@ final class VanishingMachines implements AutoCloseable {
     }
 
     /** The longest wait of each client in milliseconds while this broker is gone; the patience at most. */
-    Map<String, Long> vanish(int broker, Duration patience) throws Exception {
+    public Map<String, Long> vanish(int broker, Duration patience) throws Exception {
         restoreLeaders();
         probes.awaitCalm();
         cluster.node(broker).pause();
@@ -124,6 +125,39 @@ final class VanishingMachines implements AutoCloseable {
         } finally {
             cluster.node(broker).resume();
         }
+    }
+
+    /**
+     * Rule F4: one broker is killed, another vanishes, and the first one is started again. Returns the milliseconds from
+     * its link to the third broker until all clients work.
+     */
+    long loseAndRegainTheMajority() throws Exception {
+        new Members(cluster).awaitAllUp();
+        restoreLeaders();
+        probes.awaitCalm();
+        cluster.node(COORDINATOR).kill();
+        cluster.node(OTHER).pause();
+        try {
+            await("broker 1 has stepped down")
+                    .until(() -> !cluster.broker(1).get("/api/topics/" + OUTPUT).contains("\"leader\":1"));
+            long links = linksToCoordinator();
+            cluster.node(COORDINATOR).launch();
+            await("the brokers are linked").pollInterval(POLL).until(() -> linksToCoordinator() > links);
+            long linked = System.nanoTime();
+            await("all clients work").pollInterval(POLL).until(() -> probes.allHaveWorkedSince(linked));
+            return Duration.ofNanos(System.nanoTime() - linked).toMillis();
+        } finally {
+            cluster.node(OTHER).resume();
+            cluster.node(COORDINATOR).awaitStarted();
+        }
+    }
+
+    private long linksToCoordinator() {
+        return cluster.node(1)
+                .log()
+                .lines()
+                .filter(line -> line.matches(".*link broker-id=" + COORDINATOR + " session=\\d+ begins.*"))
+                .count();
     }
 
     @Override

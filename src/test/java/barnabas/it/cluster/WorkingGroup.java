@@ -55,6 +55,7 @@ final class WorkingGroup extends ChangingGroup {
     private final ConcurrentMap<String, Integer> mishaps = new ConcurrentHashMap<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private volatile boolean isCalm;
+    private Duration requestTimeout = Duration.ofSeconds(2);
 
     WorkingGroup(Cluster cluster, String name, String topic, Rules rules, long seed) {
         this.cluster = cluster;
@@ -138,9 +139,9 @@ final class WorkingGroup extends ChangingGroup {
                         "fetch.max.wait.ms",
                         100,
                         "request.timeout.ms",
-                        2000,
+                        (int) requestTimeout.toMillis(),
                         "default.api.timeout.ms",
-                        4000));
+                        2 * (int) requestTimeout.toMillis()));
     }
 
     private void close(ShareConsumer<byte[], byte[]> consumer, Duration atMost) {
@@ -243,6 +244,15 @@ final class WorkingGroup extends ChangingGroup {
 
     boolean hasDeadLetters() {
         return rules.hasDeadLetters();
+    }
+
+    /** Call this BEFORE members join. */
+    void useDefaultTimeouts() {
+        requestTimeout = Availability.DEFAULT_TIMEOUT;
+    }
+
+    Duration requestTimeout() {
+        return requestTimeout;
     }
 
     boolean isCalm() {
