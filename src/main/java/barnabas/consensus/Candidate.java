@@ -75,7 +75,8 @@ final class Candidate extends Role {
     /** If two candidates granted each other's pre-votes and both went on, each would vote for itself. */
     @Override
     boolean yieldsTo(ReplicaId candidate) {
-        List<ReplicaId> voters = state.candidateOrder();
+        // Not the order of the candidates, because brokers can disagree on who is draining, and would both yield.
+        List<ReplicaId> voters = state.membership().voters();
         return preVote && voters.contains(candidate) && voters.indexOf(candidate) < voters.indexOf(state.self);
     }
 

@@ -1,22 +1,25 @@
 package barnabas.gateway;
 
+import barnabas.broker.Leaders;
 import barnabas.model.PartitionId;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
-import org.jspecify.annotations.Nullable;
 
 /** The recent losses of silent brokers, numbered from 1 (rule C9). All connections read them. Thread-safe. */
 public final class Losses {
     /** The default of Java's {@code request.timeout.ms}. After this time, clients have found out by themselves. */
     static final Duration SIGNALLED_FOR = Duration.ofSeconds(30);
 
-    /** For each topic that had leaders on the lost broker, one of these partitions, by the topic's id and name. */
-    private record Loss(long number, long atNanos, Map<Uuid, PartitionId> byId, Map<String, PartitionId> byName) {}
+    /** A partition of the lost broker, and its next leader. */
+    record Moved(PartitionId partition, Leaders.Leader leader) {}
+
+    /** Requests name a topic by its id or by its name. */
+    private record Loss(long number, long atNanos, Map<Uuid, List<Moved>> byId, Map<String, List<Moved>> byName) {}
 
     private final LongSupplier nanoTime;
     private volatile List<Loss> losses = List.of();
@@ -26,13 +29,14 @@ public final class Losses {
         this.nanoTime = nanoTime;
     }
 
-    /** @param moved the partitions that have new leaders */
-    synchronized void add(List<PartitionId> moved) {
-        Loss loss = new Loss(count + 1, nanoTime.getAsLong(), new HashMap<>(), new HashMap<>());
-        for (PartitionId partition : moved) {
-            loss.byId().putIfAbsent(partition.topicId(), partition);
-            loss.byName().putIfAbsent(partition.topic(), partition);
-        }
+    synchronized void add(List<Moved> moved) {
+        Loss loss = new Loss(
+                count + 1,
+                nanoTime.getAsLong(),
+                moved.stream()
+                        .collect(Collectors.groupingBy(each -> each.partition().topicId())),
+                moved.stream()
+                        .collect(Collectors.groupingBy(each -> each.partition().topic())));
         losses = Stream.concat(recentAfter(0), Stream.of(loss)).toList();
         count = loss.number();
     }
@@ -47,18 +51,20 @@ public final class Losses {
     }
 
     /**
-     * A partition of a topic that has got a new leader in a recent loss after this one; null if there is none.
+     * The partitions of a topic that have got new leaders in the recent losses after this one.
      *
      * @param name counts only if the request has no id of the topic
      */
-    @Nullable PartitionId movedAfter(long number, Uuid id, String name) {
+    Stream<Moved> movedAfter(long number, Uuid id, String name) {
         return recentAfter(number)
-                .flatMap(loss -> Stream.ofNullable(
-                        id.equals(Uuid.ZERO_UUID)
-                                ? loss.byName().get(name)
-                                : loss.byId().get(id)))
-                .findFirst()
-                .orElse(null);
+                .map(loss -> id.equals(Uuid.ZERO_UUID)
+                        ? loss.byName().getOrDefault(name, List.of())
+                        : loss.byId().getOrDefault(id, List.of()))
+                .flatMap(List::stream);
+    }
+
+    boolean hasMovedAfter(long number, Uuid id, String name) {
+        return movedAfter(number, id, name).findAny().isPresent();
     }
 
     private Stream<Loss> recentAfter(long number) {

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,8 +59,9 @@ public final class SilentBrokers {
     }
 
     private void afterElections(BrokerId broker, List<PartitionId> partitions) {
-        List<PartitionId> moved = partitions.stream()
-                .filter(partition -> leaders.leader(partition) != null)
+        List<Losses.Moved> moved = partitions.stream()
+                .flatMap(partition ->
+                        Stream.ofNullable(leaders.leader(partition)).map(leader -> new Losses.Moved(partition, leader)))
                 .toList();
         if (!moved.isEmpty() && !leaders.isAlive(broker)) {
             LOG.info(

@@ -58,6 +58,7 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import barnabas.model.TopicPartition;
 import barnabas.partition.FeedMemory;
 import barnabas.partition.FeedThrottle;
 import barnabas.partition.PartitionReplica;
@@ -70,6 +71,9 @@ import barnabas.server.config.AkkaSettings;
 import barnabas.server.config.NodeConfig;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -359,9 +363,21 @@ final class NodeParts {
                 && links.contacts().values().stream().anyMatch(ReplicationLinks.Contact::connected);
     }
 
-    /** Begins a hand-over of each partition that this broker leads, unless one is under way. */
+    /**
+     * Begins a hand-over of each partition that this broker leads. The successor is random, because it may not serve
+     * clients either, and two such brokers must not pass a partition to and fro.
+     */
     void giveAwayLeaderships() {
-        directory.all().stream().filter(replica -> replica.snapshot().leading()).forEach(Replica::handOver);
+        for (Replica replica : directory.all()) {
+            if (replica.snapshot().leading()) {
+                TopicPartition partition = replica.topicPartition();
+                List<BrokerId> others = new ArrayList<>(leaders.lastInSync(
+                        new PartitionId(partition.topic(), partition.partition(), replica.topicId())));
+                others.remove(config.brokerId());
+                Collections.shuffle(others);
+                others.stream().findFirst().ifPresent(replica::transfer);
+            }
+        }
     }
 
     /** Updates what a broker waits for that has a cluster, but does not serve clients yet. */

@@ -474,6 +474,7 @@ class LeaderTest {
         bench.nowMs += ms;
         bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
         bench.on(new Input.Tick());
+        bench.receive(bench.ack(TWO, 2, 11));
         return bench.replica.admission(bench.context());
     }
 

@@ -4,7 +4,9 @@ import static barnabas.gateway.ApiRequest.JAVA_CLIENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.broker.Leaders;
 import barnabas.it.Clients;
+import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
@@ -12,9 +14,11 @@ import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -24,6 +28,8 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -58,7 +64,11 @@ class LossSignalsTest {
     }
 
     private void lose(boolean ofOwnTopic) {
-        broker.losses().add(List.of(ofOwnTopic ? partition : new PartitionId("other", 0, new Uuid(1, 1))));
+        broker.losses().add(List.of(moved(ofOwnTopic ? partition : new PartitionId("other", 0, new Uuid(1, 1)))));
+    }
+
+    private static Losses.Moved moved(PartitionId partition) {
+        return new Losses.Moved(partition, new Leaders.Leader(new BrokerId(8), 5, Set.of()));
     }
 
     private static RawClient connect(String software) {
@@ -136,17 +146,47 @@ class LossSignalsTest {
     }
 
     @Test
-    void anIdempotentProducerRepeatsOneBatchThatWasWrittenAndIsAskedOnceToBootstrapAgain() {
+    void anIdempotentProducerThatItsPartitionKnowsRepeatsOneRequestAndIsAskedOnceToBootstrapAgain() {
         try (RawClient producer = connect(JAVA_CLIENTS)) {
             lose(true);
             assertThat(askForMetadata(producer)).isEqualTo(Errors.NONE);
 
-            assertThat(produce(producer, 12, 0)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+            assertThat(produce(producer, 12, 0)).isEqualTo(Errors.NONE);
+            assertThat(produce(producer, 12, 1)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
             assertThat(written()).isOne();
             assertThat(produce(producer, 12, 1)).isEqualTo(Errors.NONE);
             assertThat(askForMetadata(producer)).isEqualTo(Errors.REBOOTSTRAP_REQUIRED);
             assertThat(askForMetadata(producer)).isEqualTo(Errors.NONE);
+            assertThat(produce(producer, 12, 2)).isEqualTo(Errors.NONE);
+            assertThat(produce(producer, 12, 3)).isEqualTo(Errors.NONE);
         }
+    }
+
+    @Test
+    void aShareConsumerGetsTheNewLeadersOfTheTopicsThatItMayRead() {
+        PartitionId forbidden = new PartitionId("forbidden", 1, new Uuid(2, 2));
+        Losses losses = new Losses(() -> 0);
+        losses.add(List.of(
+                moved(partition), moved(new PartitionId(partition.topic(), 1, partition.topicId())), moved(forbidden)));
+        ShareFetchResponseData response = new ShareFetchResponseData();
+        response.responses().add(withFirstPartition(partition.topicId(), Errors.NONE));
+        response.responses().add(withFirstPartition(forbidden.topicId(), Errors.TOPIC_AUTHORIZATION_FAILED));
+
+        assertThat(new ConsumerSignals(losses, 0).addNewLeaders(response)).isTrue();
+
+        assertThat(response.errorCode()).isZero();
+        assertThat(response.responses().find(forbidden.topicId()).partitions()).hasSize(1);
+        var partitions = response.responses().find(partition.topicId()).partitions();
+        assertThat(partitions)
+                .extracting(each -> Errors.forCode(each.errorCode()))
+                .containsExactly(Errors.NONE, Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(partitions.get(1).currentLeader().leaderId()).isEqualTo(8);
+    }
+
+    private static ShareFetchableTopicResponse withFirstPartition(Uuid topic, Errors error) {
+        ShareFetchableTopicResponse response = new ShareFetchableTopicResponse().setTopicId(topic);
+        response.partitions().add(new ShareFetchResponseData.PartitionData().setErrorCode(error.code()));
+        return response;
     }
 
     @ParameterizedTest
@@ -156,6 +196,7 @@ class LossSignalsTest {
             lose(ofOwnTopic);
 
             assertThat(produce(producer, version, 0)).isEqualTo(Errors.NONE);
+            assertThat(produce(producer, version, 1)).isEqualTo(Errors.NONE);
             assertThat(askForMetadata(producer)).isEqualTo(Errors.NONE);
         }
     }
@@ -170,9 +211,12 @@ class LossSignalsTest {
             lose(true);
             producer.send(record).get(10, TimeUnit.SECONDS);
             producer.send(record).get(10, TimeUnit.SECONDS);
-        }
 
-        await().until(() -> written() >= 3);
-        assertThat(written()).isEqualTo(3);
+            assertThat(producer.metrics().values())
+                    .filteredOn(metric -> metric.metricName().name().equals("record-retry-total"))
+                    .extracting(Metric::metricValue)
+                    .containsOnly(0.0);
+        }
+        await().untilAsserted(() -> assertThat(written()).isEqualTo(3));
     }
 }

@@ -75,9 +75,11 @@ class SilentBrokersTest {
         pass(Duration.ofMillis(10));
 
         assertThat(losses.count()).isOne();
-        assertThat(losses.movedAfter(0, ID, "")).isEqualTo(FIRST);
-        assertThat(losses.movedAfter(0, Uuid.ZERO_UUID, "orders")).isEqualTo(FIRST);
-        assertThat(losses.movedAfter(1, ID, "")).isNull();
+        assertThat(losses.movedAfter(0, ID, ""))
+                .extracting(Losses.Moved::partition)
+                .containsExactly(FIRST, SECOND);
+        assertThat(losses.movedAfter(0, Uuid.ZERO_UUID, "orders")).hasSize(2);
+        assertThat(losses.movedAfter(1, ID, "")).isEmpty();
     }
 
     @Test
@@ -86,7 +88,9 @@ class SilentBrokersTest {
         leaders.leads(SECOND, 2, 2, 1, 2);
         pass(SilentBrokers.ELECTIONS_MAX);
 
-        assertThat(losses.movedAfter(0, ID, "")).isEqualTo(SECOND);
+        assertThat(losses.movedAfter(0, ID, ""))
+                .extracting(Losses.Moved::partition)
+                .containsExactly(SECOND);
         pass(Losses.SIGNALLED_FOR);
         assertThat(losses.hasRecentAfter(0)).isFalse();
     }

@@ -38,7 +38,9 @@ public final class Brokers {
         /** Produce requests, and fetches that may wait for records. */
         DATA,
         /** Fetches that never wait for records. */
-        QUICK
+        QUICK,
+        /** Metadata while {@link #CONTROL} stalls. There it would time out, and end the request that is only slow. */
+        SPARE
     }
 
     /** Is notified of changes, in the loop. */
@@ -289,9 +291,12 @@ public final class Brokers {
     }
 
     private boolean isSilent(int nodeId) {
-        return Stream.of(Lane.values())
-                .map(lane -> channels.get(new ChannelKey(nodeId, lane)))
-                .anyMatch(channel -> channel != null && stalls.isStalled(channel));
+        return Stream.of(Lane.values()).anyMatch(lane -> isStalled(nodeId, lane));
+    }
+
+    private boolean isStalled(int nodeId, Lane lane) {
+        Channel channel = channel(nodeId, lane);
+        return channel != null && stalls.isStalled(channel);
     }
 
     private void requestMetadata() {
@@ -315,7 +320,8 @@ public final class Brokers {
         if (!addresses.isEmpty() && (node == null || isTurnOfBootstrap)) {
             askBootstrap(addresses.get(0));
         } else if (node != null) {
-            send(node.id(), Lane.CONTROL, metadataCall(options.addressOf(node)));
+            Lane lane = isStalled(node.id(), Lane.CONTROL) ? Lane.SPARE : Lane.CONTROL;
+            send(node.id(), lane, metadataCall(options.addressOf(node)));
         }
     }
 

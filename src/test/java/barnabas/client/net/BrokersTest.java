@@ -285,6 +285,22 @@ class BrokersTest {
     }
 
     @Test
+    void theQuestionWhetherABrokerIsGoneDoesNotEndItsSlowRequest() {
+        fake.listen(9001, 9002).script(ApiKeys.METADATA, (port, asked) -> onlyTheSecond());
+        brokers.addTopics(Set.of("orders"));
+        loop.settle();
+        brokers.send(2, Lane.CONTROL, findCoordinator(60_000));
+        loop.settle();
+        fake.script(ApiKeys.METADATA, (port, asked) -> null);
+        loop.pass(Duration.ofSeconds(5));
+
+        fake.next().answer(new FindCoordinatorResponseData());
+        loop.settle();
+
+        assertThat(results()).containsExactly("answer v6");
+    }
+
+    @Test
     void aFetchStallsOnlyAfterTheTimeThatItMayWait() {
         connect();
         Call.Reply reply = findCoordinator(0).reply();
