@@ -20,6 +20,7 @@ import barnabas.client.Transactional;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -113,17 +114,20 @@ record StreamProbes(Cluster cluster, Probes probes, ActorSystem system) {
                 .runForeach(record -> read.accept(record.partition()), system));
     }
 
-    /** Starts a stream in a new group. Completes with the milliseconds until it has a record of each partition. */
-    CompletionStage<Long> startNewStream(String group) {
+    /** Starts a further member of a group. Completes with the milliseconds until it has records of so many partitions. */
+    CompletableFuture<Long> join(String group, int partitions) {
         long began = System.nanoTime();
+        Set<Integer> seen = new HashSet<>();
         return Consumer.plainSource(consumer().withGroupId(group), Subscriptions.topics(INPUT))
-                .scan(Set.<Integer>of(), (seen, record) -> {
-                    Set<Integer> more = new HashSet<>(seen);
-                    more.add(record.partition());
-                    return more;
-                })
-                .filter(seen -> seen.size() == PARTITIONS)
-                .map(all -> Duration.ofNanos(System.nanoTime() - began).toMillis())
-                .runWith(Sink.head(), system);
+                .filter(record -> seen.add(record.partition()) && seen.size() == partitions)
+                .map(last -> Duration.ofNanos(System.nanoTime() - began).toMillis())
+                .runWith(Sink.head(), system)
+                .toCompletableFuture();
+    }
+
+    /** Starts a member that keeps all partitions of its group until another one joins. */
+    void startMember(String group) {
+        watch(Consumer.plainSource(consumer().withGroupId(group), Subscriptions.topics(INPUT))
+                .runWith(Sink.ignore(), system));
     }
 }

@@ -20,7 +20,7 @@ class VanishedMachineIT {
             machines.start(folder);
 
             assertThat(machines.vanish(VanishingMachines.COORDINATOR, WAIT_MAX))
-                    .hasSize(11)
+                    .hasSize(12)
                     .allSatisfy((client, ms) -> assertThat(ms).as(client).isLessThan(WAIT_MAX.toMillis()));
         }
     }

@@ -29,9 +29,9 @@ public final class VanishingMachines implements AutoCloseable {
     static final int COORDINATOR = 2;
 
     public static final int OTHER = 3;
-    static final String NEW_STREAM = "our new stream";
 
     private static final Duration POLL = Duration.ofMillis(20);
+    private static final String REBALANCING = "rebalancing";
     private static final String STREAMS_OUTPUT = "streams-output";
     private static final List<String> TOPICS = List.of(INPUT, OUTPUT, StreamProbes.COPIES, STREAMS_OUTPUT);
     private static final List<String> INTERNAL_TOPICS = List.of("__consumer_offsets", "__transaction_state");
@@ -75,6 +75,7 @@ public final class VanishingMachines implements AutoCloseable {
         JavaProbes java = new JavaProbes(cluster, probes);
         streams.writeInput();
         streams.start();
+        streams.startMember(REBALANCING);
         java.startConsumers();
         java.startProducers(staying);
         probes.add("kafka streams, one bootstrap address", PARTITIONS, read -> {
@@ -116,11 +117,13 @@ public final class VanishingMachines implements AutoCloseable {
         probes.awaitCalm();
         cluster.node(broker).pause();
         try {
-            CompletableFuture<Long> newStream = streams.startNewStream("new-" + trials++)
-                    .toCompletableFuture()
-                    .completeOnTimeout(patience.toMillis(), patience.toMillis(), TimeUnit.MILLISECONDS);
+            Map<String, CompletableFuture<Long>> joins = Map.of(
+                    "our new stream", streams.join("new-" + trials++, PARTITIONS),
+                    "our rebalance", streams.join(REBALANCING, 1));
+            long patienceMs = patience.toMillis();
+            joins.values().forEach(join -> join.completeOnTimeout(patienceMs, patienceMs, TimeUnit.MILLISECONDS));
             Map<String, Long> waits = probes.waitsMs(patience);
-            waits.put(NEW_STREAM, newStream.get());
+            joins.forEach((name, join) -> waits.put(name, join.join()));
             return waits;
         } finally {
             cluster.node(broker).resume();
