@@ -9,7 +9,8 @@
  *
  * <p>While a fault leaves a majority, {@code Availability} demands that each client works again within the time of
  * {@code Fault.Stall}, counted from the fault's beginning, or from the end of a killed process. That includes producers
- * and consumers with one partition and default timeouts. Some clients may wait longer in any fault:
+ * and consumers with one partition and default timeouts. If a machine has vanished, a client that no signal reaches may
+ * also wait for its request timeout. Some clients may wait longer in any fault:
  *
  * <ul>
  *   <li>a group, share group or transactional producer that only the fault disturbs: 3 s, because the next coordinator
