@@ -45,7 +45,7 @@ final class ProducerSignal {
         return !written.isEmpty();
     }
 
-    /** @return whether the request is answered */
+    /** Refuses the request if that is safe, and returns whether it has. */
     boolean refuses(ApiRequest<?> request, ProduceRequestData produce, PendingRequest pending) {
         if (hasRefused
                 || !request.isFromJavaClient()

@@ -42,7 +42,7 @@ public final class SilentBrokers {
         this.losses = losses;
     }
 
-    /** @param led the partitions that the broker has led until now */
+    /** A broker has fallen silent that has led these partitions until now. */
     public void onSilent(BrokerId broker, List<TopicIdPartition> led) {
         MetadataImage image = metadata.get();
         List<PartitionId> electing = new ArrayList<>();

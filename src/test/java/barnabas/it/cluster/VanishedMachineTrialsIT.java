@@ -21,6 +21,7 @@ class VanishedMachineTrialsIT {
     private static final int TRIALS = Integer.getInteger("trials", 10);
     private static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("vanished.patience", 6));
     private static final String CLIENTS = System.getProperty("vanished.clients", "");
+    private static final Fault FAULT = Fault.valueOf(System.getProperty("vanished.fault", "PAUSE_LEADER"));
     private static final boolean ON_KAFKA = Boolean.getBoolean("vanished.kafka");
     private static final boolean REBOOTSTRAPS =
             Boolean.parseBoolean(System.getProperty("vanished.rebootstrap", "true"));
@@ -28,18 +29,18 @@ class VanishedMachineTrialsIT {
     @Test
     void clientsGoOnWithinSeconds(@TempDir Path folder) throws Exception {
         Map<String, Samples> waits = new TreeMap<>();
-        Cluster cluster = ON_KAFKA ? VanishingMachines.kafka() : VanishingMachines.barnabas(REBOOTSTRAPS);
-        try (VanishingMachines machines = new VanishingMachines(cluster, CLIENTS)) {
+        try (VanishingMachines machines = new VanishingMachines(newCluster(), CLIENTS)) {
             machines.start(folder);
             for (int trial = 0; trial < TRIALS; trial++) {
                 int broker = trial % 2 == 0 ? VanishingMachines.OTHER : VanishingMachines.COORDINATOR;
-                machines.vanish(broker, PATIENCE).forEach((client, ms) -> waits.computeIfAbsent(client, Samples::new)
-                        .add(ms));
+                machines.fail(FAULT, broker, PATIENCE)
+                        .forEach((client, ms) ->
+                                waits.computeIfAbsent(client, Samples::new).add(ms));
             }
         } finally {
             waits.values().forEach(System.out::println);
         }
-        if (!ON_KAFKA) {
+        if (!ON_KAFKA && FAULT == Fault.PAUSE_LEADER) {
             waits.forEach(VanishedMachineTrialsIT::check);
         }
     }
@@ -56,6 +57,14 @@ class VanishedMachineTrialsIT {
             System.out.println(waits);
         }
         assertThat(waits.percentile(100)).isLessThanOrEqualTo(3000);
+    }
+
+    private static Cluster newCluster() throws Exception {
+        if (ON_KAFKA) {
+            return VanishingMachines.kafka();
+        }
+        String[] settings = VanishingMachines.settings(REBOOTSTRAPS);
+        return FAULT.needs() == Fault.Needs.PROXIES ? Cluster.proxied(settings) : Cluster.barnabas(settings);
     }
 
     private static void check(String client, Samples waits) {

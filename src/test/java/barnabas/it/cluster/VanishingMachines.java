@@ -50,10 +50,15 @@ public final class VanishingMachines implements AutoCloseable {
     }
 
     public static Cluster barnabas(boolean rebootstrapsProducers) {
-        return Cluster.barnabas(
-                "groups.offsets-partitions = 1",
-                "transactions.partitions = 1",
-                "kafka.rebootstrap-producers = " + rebootstrapsProducers);
+        return Cluster.barnabas(settings(rebootstrapsProducers));
+    }
+
+    static String[] settings(boolean rebootstrapsProducers) {
+        return new String[] {
+            "groups.offsets-partitions = 1",
+            "transactions.partitions = 1",
+            "kafka.rebootstrap-producers = " + rebootstrapsProducers
+        };
     }
 
     public static Cluster kafka() throws Exception {
@@ -113,9 +118,15 @@ public final class VanishingMachines implements AutoCloseable {
 
     /** The longest wait of each client in milliseconds while this broker is gone; the patience at most. */
     public Map<String, Long> vanish(int broker, Duration patience) throws Exception {
+        return fail(Fault.PAUSE_LEADER, broker, patience);
+    }
+
+    /** The same for any fault of a leader. */
+    Map<String, Long> fail(Fault fault, int broker, Duration patience) throws Exception {
         restoreLeaders();
         probes.awaitCalm();
-        cluster.node(broker).pause();
+        FaultPlan.Step step = new FaultPlan.Step(fault, null, broker - 1, 0, patience, Duration.ZERO);
+        Faults.Heal heal = new Faults(cluster, INPUT).begin(fault, step);
         try {
             Map<String, CompletableFuture<Long>> joins = Map.of(
                     "our new stream", streams.join("new-" + trials++, PARTITIONS),
@@ -126,7 +137,8 @@ public final class VanishingMachines implements AutoCloseable {
             joins.forEach((name, join) -> waits.put(name, join.join()));
             return waits;
         } finally {
-            cluster.node(broker).resume();
+            heal.heal();
+            cluster.node(broker).awaitStarted();
         }
     }
 
