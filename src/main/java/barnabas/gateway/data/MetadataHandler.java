@@ -97,14 +97,16 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 .createTopics(missing, false, CREATE_TIMEOUT)
                 .thenApply(quota::onOutcome)
                 .thenCompose(created -> leaderWaits.await(created, CREATE_TIMEOUT));
-        sendNamedAfter(known, request, reply);
+        sendNamedAfter(known.thenApply(done -> metadata.image()), request, reply);
     }
 
     private void sendNamedAfter(
-            CompletionStage<?> wait, ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
-        wait.whenComplete((result, failure) -> {
+            CompletionStage<MetadataImage> wait,
+            ApiRequest<MetadataRequestData> request,
+            Reply<MetadataResponseData> reply) {
+        wait.whenComplete((image, failure) -> {
             if (failure == null) {
-                sendNamed(request, reply);
+                sendNamed(image, request, reply);
             } else {
                 reply.fail(failure);
             }
@@ -136,8 +138,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         }
     }
 
-    private void sendNamed(ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
-        MetadataImage image = metadata.image();
+    private void sendNamed(
+            MetadataImage image, ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
         long partitions = 0;
         for (MetadataRequestTopic asked : request.body().topics()) {
             TopicImage topic = find(image, asked);
@@ -206,7 +208,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         CompletionStage<?> known = newTopics.isEmpty() && partitions <= PARTITIONS_INLINE_MAX
                 ? leaderWaits.awaitElections(otherTopics)
                 : leaderWaits.await(newTopics, FIRST_LEADER_TIMEOUT);
-        sendNamedAfter(known, request, reply);
+        // A newer image could have further partitions, whose leaders nobody has waited for.
+        sendNamedAfter(known.thenApply(done -> image), request, reply);
     }
 
     private static List<NewTopic> topicsToCreate(

@@ -87,6 +87,17 @@ class MetadataHandlerTest {
     }
 
     @Test
+    void aTopicThatIsCreatedWhileTheResponseWaitsIsNotNamedWithoutItsLeader() {
+        metadata.publish(image, List.of(ORDERS));
+        ask(List.of(new MetadataRequestTopic().setName("orders"), new MetadataRequestTopic().setName("bills")));
+        metadata.publish(image.replay(new MetadataRecord.TopicCreated(
+                BILLS, "bills", List.of(new PartitionImage(0, List.of(ONE))), Map.of())));
+        leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 1, 1);
+        steps.remove().run();
+        assertThat(answered).containsExactly(1);
+    }
+
+    @Test
     void metadataOfANewTopicWithoutALeaderIsSentAfterAWhile() {
         metadata.publish(image, List.of(ORDERS));
         ask();
@@ -423,7 +434,8 @@ class MetadataHandlerTest {
             throttleMs = response.throttleTimeMs();
             response.brokers().forEach(broker -> brokers.add(broker.nodeId()));
             response.topics()
-                    .forEach(topic -> answered.add(topic.partitions().get(0).leaderId()));
+                    .forEach(topic ->
+                            topic.partitions().stream().findFirst().ifPresent(first -> answered.add(first.leaderId())));
         }
 
         @Override
