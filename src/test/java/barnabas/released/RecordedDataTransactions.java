@@ -81,12 +81,9 @@ final class RecordedDataTransactions {
             }
         }
         if (!ids.isEmpty()) {
-            List<String> committed =
-                    Clients.of(broker).readAll(PREPARED, Map.of("isolation.level", "read_committed")).values().stream()
-                            .flatMap(List::stream)
-                            .map(record -> new String(record.value(), UTF_8))
-                            .toList();
-            assertThat(committed)
+            Clients clients = Clients.of(broker);
+            clients.awaitMarkers(PREPARED);
+            assertThat(clients.readValues(PREPARED, "read_committed"))
                     .containsAll(ids.stream().map(id -> id.replace('-', ' ')).toList());
         }
     }
