@@ -1,6 +1,7 @@
 package barnabas.controller;
 
 import barnabas.metadata.AccessChange;
+import barnabas.metadata.AccessUpdates;
 import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.ConfigChanges;
@@ -14,6 +15,7 @@ import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Uuid;
 
@@ -62,11 +64,18 @@ public interface ControllerApi {
      */
     CompletionStage<Outcome> changeMetadataVoters(BrokerId broker, boolean add, Duration timeout);
 
-    /**
-     * Outcomes in the order of {@code changes}. Without any, the stage only waits until this broker's image has
-     * everything that was committed. Changes need a feature level, so the outcome can be UNSUPPORTED_VERSION.
-     */
+    /** Outcomes in the order of {@code changes}. Changes need a feature level, so they can be UNSUPPORTED_VERSION. */
     CompletionStage<List<Outcome>> changeAccess(List<AccessChange> changes, Duration timeout);
+
+    /**
+     * Completes when this broker's image has everything that the controller has committed, or after {@code timeout}.
+     * It completes at once at a feature level whose controllers may not know the request.
+     */
+    default CompletionStage<?> catchUp(int featureLevel, Duration timeout) {
+        return featureLevel < AccessUpdates.LEVEL
+                ? CompletableFuture.completedFuture(null)
+                : changeAccess(List.of(), timeout);
+    }
 
     /**
      * Raises the feature level. The outcome is INVALID_UPDATE_VERSION if that is not possible, and NONE also if

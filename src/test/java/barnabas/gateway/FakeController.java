@@ -8,6 +8,7 @@ import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.CreatedTopic;
+import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;
@@ -37,8 +38,9 @@ public final class FakeController implements ControllerApi {
     private final MetadataCache metadata;
     private final ReplicaDirectory replicas;
     private final Map<String, Errors> refused = new ConcurrentHashMap<>();
+    private volatile Runnable notReplayed = () -> {};
 
-    FakeController(MetadataCache metadata, ReplicaDirectory replicas) {
+    public FakeController(MetadataCache metadata, ReplicaDirectory replicas) {
         this.metadata = metadata;
         this.replicas = replicas;
     }
@@ -126,6 +128,19 @@ public final class FakeController implements ControllerApi {
     @Override
     public CompletionStage<List<Outcome>> changeAccess(List<AccessChange> changes, Duration timeout) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<?> catchUp(int featureLevel, Duration timeout) {
+        Runnable replay = notReplayed;
+        notReplayed = () -> {};
+        replay.run();
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Commits an image that the broker gets only when it asks the controller. */
+    public void commitUnnoticed(MetadataImage image) {
+        notReplayed = () -> metadata.publish(image);
     }
 
     @Override

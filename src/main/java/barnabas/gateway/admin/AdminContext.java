@@ -8,17 +8,14 @@ import barnabas.broker.balance.Transfers;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.controller.ControllerApi;
 import barnabas.gateway.LeaderWaits;
-import barnabas.metadata.AccessUpdates;
 import barnabas.metadata.FeatureSupport;
 import barnabas.metadata.MetadataImage;
 import barnabas.model.BrokerId;
 import barnabas.quota.Usage;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -58,9 +55,7 @@ public record AdminContext(
      * second. Tools create an ACL with one broker, and expect it in the list of another one.
      */
     CompletionStage<?> awaitCurrentMetadata() {
-        return metadata.image().featureLevel() < AccessUpdates.LEVEL
-                ? CompletableFuture.completedFuture(null)
-                : controller.changeAccess(List.of(), Duration.ofSeconds(1));
+        return controller.catchUp(metadata.image().featureLevel(), Duration.ofSeconds(1));
     }
 
     BrokerConfigLayers brokerConfigs(MetadataImage image) {

@@ -42,6 +42,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     /** Short, because later responses on the connection have to wait for this one. */
     private static final Duration FIRST_LEADER_TIMEOUT = Duration.ofMillis(500);
 
+    /** Short for the same reason. It is reached only if the controller is lost or busy. */
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofMillis(100);
+
     /** A response with more partitions takes milliseconds, so it is not built on the connection's thread. */
     static final int PARTITIONS_INLINE_MAX = 5_000;
 
@@ -52,6 +55,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private final MetadataAnswer answer;
     private final ControllerApi controller;
     private final LeaderWaits leaderWaits;
+    private final SharedCatchUp catchUp;
     private final boolean autoCreate;
     private final Executor largeResponses;
     private final long startedNanos = System.nanoTime();
@@ -67,6 +71,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         this.answer = answer;
         this.controller = controller;
         this.leaderWaits = leaderWaits;
+        this.catchUp =
+                new SharedCatchUp(() -> controller.catchUp(metadata.image().featureLevel(), CATCH_UP_TIMEOUT));
         this.autoCreate = autoCreate;
         this.largeResponses = largeResponses;
     }
@@ -89,28 +95,30 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         ChangeQuota quota = new ChangeQuota(request.usage(), request, true);
         List<NewTopic> missing =
                 autoCreate && body.allowAutoTopicCreation() ? topicsToCreate(image, asked, quota) : List.of();
-        if (missing.isEmpty()) {
-            answerWhenLeadersKnown(image, request, reply);
-            return;
+        CompletionStage<MetadataImage> ready;
+        if (!missing.isEmpty()) {
+            ready = create(missing, quota);
+        } else if (asked.stream().anyMatch(topic -> find(image, topic) == null)) {
+            // Another broker may have shown the topic to this client already (rule C10).
+            ready = catchUp.await().thenCompose(caughtUp -> awaitLeaders(metadata.image(), asked));
+        } else {
+            ready = awaitLeaders(image, asked);
         }
-        CompletionStage<?> known = controller
-                .createTopics(missing, false, CREATE_TIMEOUT)
-                .thenApply(quota::onOutcome)
-                .thenCompose(created -> leaderWaits.await(created, CREATE_TIMEOUT));
-        sendNamedAfter(known.thenApply(done -> metadata.image()), request, reply);
-    }
-
-    private void sendNamedAfter(
-            CompletionStage<MetadataImage> wait,
-            ApiRequest<MetadataRequestData> request,
-            Reply<MetadataResponseData> reply) {
-        wait.whenComplete((image, failure) -> {
+        ready.whenComplete((current, failure) -> {
             if (failure == null) {
-                sendNamed(image, request, reply);
+                sendNamed(current, request, reply);
             } else {
                 reply.fail(failure);
             }
         });
+    }
+
+    private CompletionStage<MetadataImage> create(List<NewTopic> missing, ChangeQuota quota) {
+        return controller
+                .createTopics(missing, false, CREATE_TIMEOUT)
+                .thenApply(quota::onOutcome)
+                .thenCompose(created -> leaderWaits.await(created, CREATE_TIMEOUT))
+                .thenApply(done -> metadata.image());
     }
 
     private void send(
@@ -180,7 +188,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     }
 
     /**
-     * Answers as soon as new partitions have leaders. In Kafka, the controller names the leaders when it creates the
+     * Returns the image as soon as new partitions have leaders. In Kafka, the controller names the leaders when it creates the
      * topic. Here the partitions elect them some milliseconds later, and a client that finds none asks again only after
      * its back-off.
      *
@@ -190,12 +198,11 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
      *
      * <p>The answer also waits for elections that the loss of a broker has just caused (rule C8).
      */
-    private void answerWhenLeadersKnown(
-            MetadataImage image, ApiRequest<MetadataRequestData> request, Reply<MetadataResponseData> reply) {
+    private CompletionStage<MetadataImage> awaitLeaders(MetadataImage image, List<MetadataRequestTopic> topics) {
         List<CreatedTopic> newTopics = new ArrayList<>();
         List<TopicImage> otherTopics = new ArrayList<>();
         long partitions = 0;
-        for (MetadataRequestTopic asked : request.body().topics()) {
+        for (MetadataRequestTopic asked : topics) {
             TopicImage topic = find(image, asked);
             if (topic != null && metadata.hasNewPartitions(topic.id())) {
                 int count = topic.partitions().size();
@@ -209,7 +216,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 ? leaderWaits.awaitElections(otherTopics)
                 : leaderWaits.await(newTopics, FIRST_LEADER_TIMEOUT);
         // A newer image could have further partitions, whose leaders nobody has waited for.
-        sendNamedAfter(known.thenApply(done -> image), request, reply);
+        return known.thenApply(done -> image);
     }
 
     private static List<NewTopic> topicsToCreate(

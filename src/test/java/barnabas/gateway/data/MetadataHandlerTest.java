@@ -8,6 +8,7 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.CheckedCodecs;
+import barnabas.gateway.FakeController;
 import barnabas.gateway.LeaderWaits;
 import barnabas.gateway.Referral;
 import barnabas.gateway.Reply;
@@ -47,6 +48,7 @@ class MetadataHandlerTest {
 
     private final MetadataCache metadata = new MetadataCache();
     private final FakeLeaders leaders = new FakeLeaders(ONE, new ReplicaDirectory());
+    private final FakeController controller = new FakeController(metadata, new ReplicaDirectory());
     private final Queue<Runnable> steps = new ArrayDeque<>();
     private final List<Integer> answered = new ArrayList<>();
     private final List<Integer> brokers = new ArrayList<>();
@@ -94,6 +96,15 @@ class MetadataHandlerTest {
                 BILLS, "bills", List.of(new PartitionImage(0, List.of(ONE))), Map.of())));
         leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 1, 1);
         steps.remove().run();
+        assertThat(answered).containsExactly(1);
+    }
+
+    /** Rule C10. */
+    @Test
+    void aTopicThatOnlyOtherBrokersKnowYetIsNotCalledUnknown() {
+        leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 1, 1);
+        controller.commitUnnoticed(image);
+        ask();
         assertThat(answered).containsExactly(1);
     }
 
@@ -397,7 +408,7 @@ class MetadataHandlerTest {
         return new MetadataHandler(
                 metadata,
                 new MetadataAnswer(leaders),
-                null,
+                controller,
                 new LeaderWaits(
                         leaders,
                         (after, step) -> {

@@ -34,8 +34,8 @@ final class ClientFaults {
     private static Set<Finding> ofConsumer(Library library, Situation situation) {
         boolean stalls =
                 switch (library) {
-                    case JAVA, LIBRDKAFKA, KAFKA_PYTHON -> situation == Situation.TOPIC_CREATED_AGAIN;
-                    case KAFKAJS -> false;
+                    case JAVA, LIBRDKAFKA -> situation == Situation.TOPIC_CREATED_AGAIN;
+                    case KAFKA_PYTHON, KAFKAJS -> false;
                     case PLATFORMATIC -> situation == Situation.TOPIC_CREATED_AGAIN
                             || situation == Situation.ADDED_PARTITIONS
                             || situation.losesBroker();

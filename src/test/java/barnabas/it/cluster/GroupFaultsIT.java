@@ -29,7 +29,7 @@ class GroupFaultsIT {
     private static final Duration GOES_ON_MAX = Duration.ofSeconds(60);
     private static final int LOG_SHOWN = 12_000;
 
-    static final Set<Fault> KINDS = EnumSet.of(
+    private static final Set<Fault> KINDS = EnumSet.of(
             Fault.KILL_LEADER,
             Fault.PAUSE_LEADER,
             Fault.ISOLATE_LEADER,
@@ -41,6 +41,13 @@ class GroupFaultsIT {
             Fault.CUT_AKKA,
             Fault.RESETS,
             Fault.VANISH_LEADER);
+
+    /** The faults that concern a coordinator, as far as {@code -Dfaults.only} selects them. */
+    static Set<Fault> selectedKinds() {
+        Set<Fault> kinds = FaultPlan.selected();
+        kinds.retainAll(KINDS);
+        return kinds;
+    }
 
     @Test
     void committedOffsetsSurviveHalfAMinuteOfFaultsOfTheCoordinator() throws Exception {
@@ -56,7 +63,7 @@ class GroupFaultsIT {
 
     private static void underFaults(Duration length, Duration longestFault) throws Exception {
         long seed = Long.getLong("faults.seed", 1);
-        FaultPlan plan = new FaultPlan(seed, 1, KINDS, longestFault, Duration.ofSeconds(1));
+        FaultPlan plan = new FaultPlan(seed, 1, selectedKinds(), longestFault, Duration.ofSeconds(1));
         // All groups have the same coordinator, so each fault affects them. If a member leaves during a fault, its
         // request may be lost, so the session timeouts are short.
         try (Cluster cluster = Cluster.proxied(

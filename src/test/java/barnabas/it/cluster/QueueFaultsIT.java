@@ -96,7 +96,7 @@ class QueueFaultsIT {
     }
 
     private FaultPlan plan(long seed, int partitions) {
-        return new FaultPlan(seed, partitions, GroupFaultsIT.KINDS, longestFault, Duration.ofSeconds(1))
+        return new FaultPlan(seed, partitions, GroupFaultsIT.selectedKinds(), longestFault, Duration.ofSeconds(1))
                 .beginningWith(List.of(Fault.KILL_LEADER));
     }
 }
