@@ -144,8 +144,13 @@ final class TopicGuards {
         }
         // Without a topic, version 0 asks for all of them.
         boolean noneLeft = !all && asked.isEmpty() && request.version() == 0;
+        boolean hasIds =
+                !all && asked.stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID));
         return new Admission.Amended<>(response -> {
             response.topics().removeIf(topic -> noneLeft || (all && isHidden(may, topic.name())));
+            if (hasIds) {
+                refuseHidden(response, may);
+            }
             for (MetadataResponseTopic topic : response.topics()) {
                 topic.setTopicAuthorizedOperations(
                         operations(may, topic.topicAuthorizedOperations(), ResourceType.TOPIC, topic.name()));
@@ -153,6 +158,20 @@ final class TopicGuards {
             response.topics().addAll(refused);
             response.setClusterAuthorizedOperations(ofCluster(may, response.clusterAuthorizedOperations()));
         });
+    }
+
+    /** The handler may have found a topic whose id this broker did not know when the request was checked (rule C10). */
+    private static void refuseHidden(MetadataResponseData response, Permissions may) {
+        for (MetadataResponseTopic topic : List.copyOf(response.topics())) {
+            if (isHidden(may, topic.name())) {
+                response.topics().remove(topic);
+                response.topics()
+                        .add(new MetadataResponseTopic()
+                                .setName(null)
+                                .setTopicId(topic.topicId())
+                                .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
+            }
+        }
     }
 
     private static boolean isHidden(Permissions may, @Nullable String topic) {

@@ -4,18 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.access.Acl;
 import barnabas.access.Acls;
-import barnabas.access.Authorizer;
-import barnabas.access.CertificateNames;
-import barnabas.access.Login;
-import barnabas.access.Session;
 import barnabas.gateway.Admission;
-import barnabas.gateway.ApiRequest;
-import barnabas.gateway.CheckedCodecs;
 import barnabas.gateway.Guard;
-import barnabas.metadata.BrokerImage;
-import barnabas.quota.Usage;
-import java.net.InetAddress;
-import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -46,19 +36,9 @@ class TransactionGuardsTest {
                     operation,
                     AclPermissionType.ALLOW));
         }
-        Acls rules = acls;
-        Authorizer authorizer = new Authorizer(
-                Authorizer.Mode.ON, Set.of(), false, () -> rules, (client, request, wanted, because, refused) -> {});
-        InetAddress address = InetAddress.getLoopbackAddress();
-        Admission<?> admission = INIT.admit(new ApiRequest<>(
-                (short) 6,
-                "test",
-                "",
-                address,
-                BrokerImage.MAIN_LISTENER,
-                new Session(new Login(null), authorizer, CertificateNames.DEFAULT, address, () -> null),
-                Usage.UNLIMITED,
-                new CheckedCodecs(),
+        Admission<?> admission = INIT.admit(GuardedRequests.of(
+                acls,
+                6,
                 new InitProducerIdRequestData().setTransactionalId("payments").setEnable2Pc(twoPhaseCommit)));
         return admission instanceof Admission.Refused<?> refused ? Errors.forException(refused.error()) : Errors.NONE;
     }
