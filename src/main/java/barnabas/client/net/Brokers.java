@@ -39,7 +39,7 @@ public final class Brokers {
         DATA,
         /** Fetches that never wait for records. */
         QUICK,
-        /** Metadata while {@link #CONTROL} stalls. There it would time out, and end the request that is only slow. */
+        /** Metadata while {@link #CONTROL} is busy. There it could time out, and end a request that is only slow. */
         SPARE
     }
 
@@ -291,12 +291,15 @@ public final class Brokers {
     }
 
     private boolean isSilent(int nodeId) {
-        return Stream.of(Lane.values()).anyMatch(lane -> isStalled(nodeId, lane));
+        return Stream.of(Lane.values())
+                .map(lane -> channel(nodeId, lane))
+                .anyMatch(channel -> channel != null && stalls.isStalled(channel));
     }
 
-    private boolean isStalled(int nodeId, Lane lane) {
-        Channel channel = channel(nodeId, lane);
-        return channel != null && stalls.isStalled(channel);
+    private boolean isControlBusy(int nodeId) {
+        Channel channel = channel(nodeId, Lane.CONTROL);
+        return channel != null
+                && (channel.isReady() ? channel.responseDueMs() != Long.MAX_VALUE : stalls.isStalled(channel));
     }
 
     private void requestMetadata() {
@@ -320,7 +323,7 @@ public final class Brokers {
         if (!addresses.isEmpty() && (node == null || isTurnOfBootstrap)) {
             askBootstrap(addresses.get(0));
         } else if (node != null) {
-            Lane lane = isStalled(node.id(), Lane.CONTROL) ? Lane.SPARE : Lane.CONTROL;
+            Lane lane = isControlBusy(node.id()) ? Lane.SPARE : Lane.CONTROL;
             send(node.id(), lane, metadataCall(options.addressOf(node)));
         }
     }

@@ -284,14 +284,18 @@ class BrokersTest {
         assertThat(brokers.channel(1, Lane.DATA)).isNotNull();
     }
 
-    @Test
-    void theQuestionWhetherABrokerIsGoneDoesNotEndItsSlowRequest() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQuestionForMetadataDoesNotEndASlowRequest(boolean asksBeforeItStalls) {
         fake.listen(9001, 9002).script(ApiKeys.METADATA, (port, asked) -> onlyTheSecond());
         brokers.addTopics(Set.of("orders"));
         loop.settle();
         brokers.send(2, Lane.CONTROL, findCoordinator(60_000));
         loop.settle();
         fake.script(ApiKeys.METADATA, (port, asked) -> null);
+        if (asksBeforeItStalls) {
+            brokers.refresh();
+        }
         loop.pass(Duration.ofSeconds(5));
 
         fake.next().answer(new FindCoordinatorResponseData());
