@@ -82,6 +82,17 @@ final class Availability {
                 cluster, Stream.concat(clients.stream(), other.clients.stream()).toList());
     }
 
+    /** For clients that the brokers cannot tell of a vanished machine. */
+    Availability withoutSignals() {
+        return new Availability(
+                cluster,
+                clients.stream()
+                        .map(client -> new Client(
+                                client.name(), client.requestTimeout(), client.stallMin(), client.hasWorkedSince()))
+                        .toList(),
+                limitedStalls);
+    }
+
     /** For a load that uses up the processors: clients may wait this long after a kill, and for any time otherwise. */
     Availability limitingOnlyKills(Duration max) {
         List<Client> patient = clients.stream()

@@ -14,6 +14,13 @@ import org.apache.kafka.common.internals.Topic;
 final class MixedWorkload implements AutoCloseable {
     static final int PARTITIONS = 3;
     static final String RECORDS = "records";
+
+    /** The leaders of each tiered topic get pinned to one broker, and those of this topic do not. */
+    private static final String SPREAD = "spread";
+
+    /** More than the balancer lets one broker lead. */
+    private static final int SPREAD_PARTITIONS = 8;
+
     static final List<String> TIERED = List.of(RECORDS, TransactionWorkload.IN, QueueWorkload.TOPIC);
 
     /** Faults affect the leaders of these topics. */
@@ -22,20 +29,23 @@ final class MixedWorkload implements AutoCloseable {
             .toList();
 
     static final List<String> TOPICS = Stream.concat(
-                    TARGETS.stream(), Stream.of(TransactionWorkload.OUT, QueueWorkload.DEAD_LETTERS))
+                    TARGETS.stream(), Stream.of(TransactionWorkload.OUT, QueueWorkload.DEAD_LETTERS, SPREAD))
             .toList();
 
     private final Cluster cluster;
     private final Workload records;
+    private final Workload spread;
     private final QueueWorkload queues;
     private final TransactionWorkload transactions;
 
     MixedWorkload(Cluster cluster, long seed) throws Exception {
         this.cluster = cluster;
         cluster.createTopic(RECORDS, PARTITIONS, Map.of());
+        cluster.createTopic(SPREAD, SPREAD_PARTITIONS, Map.of());
         queues = new QueueWorkload(cluster, seed);
         transactions = new TransactionWorkload(cluster, "consumer", TransactionWorkload.Load.LIGHT, seed);
         records = new Workload(cluster, RECORDS, PARTITIONS);
+        spread = new Workload(cluster, SPREAD, SPREAD_PARTITIONS);
     }
 
     /** Returns when all clients work. */
@@ -48,12 +58,19 @@ final class MixedWorkload implements AutoCloseable {
         queues.addSteadyGroup("steady queue", new Rules(10, false, false, true));
         queues.startWriting(Duration.ofMillis(400));
         records.write("records", Workload.DEFAULTS, 24).read("live");
+        // With the default timeouts, the writer would leave the reader nothing to read while a machine is gone.
+        spread.write(SPREAD, Workload.IMPATIENT, 64).read(SPREAD);
 
         awaitContinues("the start");
     }
 
     Availability availability() {
-        return records.availability().and(transactions.availability()).and(queues.availability());
+        // No signal reaches a consumer whose partitions are all on the lost broker.
+        return records.availability()
+                .withoutSignals()
+                .and(spread.availability())
+                .and(transactions.availability())
+                .and(queues.availability());
     }
 
     void awaitContinues(String after) {
@@ -61,6 +78,8 @@ final class MixedWorkload implements AutoCloseable {
         queues.awaitConfirmations(after);
         records.awaitAcks();
         records.awaitReads();
+        spread.awaitAcks();
+        spread.awaitReads();
     }
 
     /** Call this BEFORE replicas move or are wiped. Adding a replica and removing one take one offset each. */
@@ -92,6 +111,7 @@ final class MixedWorkload implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         records.close();
+        spread.close();
         transactions.close();
         queues.close();
     }
