@@ -3,9 +3,8 @@ package barnabas.gateway;
 import barnabas.records.BatchHeader;
 import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -25,14 +24,21 @@ final class ProducerSignal {
     /** The version came with Apache Kafka 4.0, whose clients are the first that bootstrap again (KIP-1102). */
     private static final short PRODUCE_OF_KAFKA_4 = 12;
 
-    private static final int WRITES_MAX = 10_000;
+    private static final int WRITERS_MAX = 10_000;
 
-    private record Write(Uuid topicId, String topic, int partition, long producerId) {}
+    /** A partition forgets a producer by the timestamps of its records, so an older record proves nothing. */
+    private static final long RECORD_AGE_MAX_MS = 60_000;
+
+    /** A producer in one partition. */
+    private record Writer(Uuid topicId, String topic, int partition, long producerId, short epoch) {}
 
     private final Losses losses;
     private final long told;
-    private final Set<Write> written = ConcurrentHashMap.newKeySet();
-    private boolean hasRefused;
+
+    /** The last sequence that each writer is known to have written. */
+    private final Map<Writer, Integer> written = new ConcurrentHashMap<>();
+
+    private boolean mayRefuse = true;
 
     /** @param told the number of the last loss that the producer knows of */
     ProducerSignal(Losses losses, long told) {
@@ -47,47 +53,66 @@ final class ProducerSignal {
 
     /** Refuses the request if that is safe, and returns whether it has. */
     boolean refuses(ApiRequest<?> request, ProduceRequestData produce, PendingRequest pending) {
-        if (hasRefused
+        if (!mayRefuse
                 || !request.isFromJavaClient()
                 || request.version() < PRODUCE_OF_KAFKA_4
                 || produce.topicData().stream()
                         .noneMatch(topic -> losses.hasMovedAfter(told, topic.topicId(), topic.name()))) {
             return false;
         }
-        List<Write> writes = writesOf(produce);
-        // A producer without idempotence would lose, repeat or reorder records.
-        if (writes.isEmpty() || writes.stream().anyMatch(write -> write.producerId() == BatchHeader.NO_PRODUCER_ID)) {
+        Map<Writer, BatchHeader> batches = batchesOf(produce);
+        if (batches.isEmpty() || !batches.values().stream().allMatch(ProducerSignal::keepsItsProducerKnown)) {
+            mayRefuse = false;
             return false;
         }
-        if (written.containsAll(writes)) {
-            hasRefused = true;
+        if (batches.entrySet().stream().allMatch(batch -> followsAWrite(batch.getKey(), batch.getValue()))) {
+            mayRefuse = false;
             pending.send(refusal(produce));
             return true;
         }
-        pending.amend(response -> noteIfWritten(writes, (ProduceResponseData) response));
+        pending.amend(response -> noteIfWritten(batches, (ProduceResponseData) response));
         return false;
     }
 
-    private static List<Write> writesOf(ProduceRequestData produce) {
-        List<Write> writes = new ArrayList<>();
-        for (TopicProduceData topic : produce.topicData()) {
-            for (PartitionProduceData partition : topic.partitionData()) {
-                ByteBuffer batch = RecordBatches.buffer(partition.records());
-                long producerId = batch.remaining() < BatchHeader.SIZE
-                        ? BatchHeader.NO_PRODUCER_ID
-                        : BatchHeader.read(batch, batch.position()).producerId();
-                writes.add(new Write(topic.topicId(), topic.name(), partition.index(), producerId));
-            }
-        }
-        return writes;
+    /** A producer without idempotence would lose, repeat or reorder records, and so would one that is forgotten. */
+    private static boolean keepsItsProducerKnown(BatchHeader batch) {
+        return batch.hasProducerId() && batch.maxTimestamp() >= System.currentTimeMillis() - RECORD_AGE_MAX_MS;
     }
 
-    private void noteIfWritten(List<Write> writes, ProduceResponseData response) {
+    /** An earlier batch is a repetition. After one more refusal, the partition might no longer recognize it. */
+    private boolean followsAWrite(Writer writer, BatchHeader batch) {
+        return batch.baseSequence() > written.getOrDefault(writer, Integer.MAX_VALUE);
+    }
+
+    /** Empty if a partition has no batch. */
+    private static Map<Writer, BatchHeader> batchesOf(ProduceRequestData produce) {
+        Map<Writer, BatchHeader> batches = new HashMap<>();
+        for (TopicProduceData topic : produce.topicData()) {
+            for (PartitionProduceData partition : topic.partitionData()) {
+                ByteBuffer bytes = RecordBatches.buffer(partition.records());
+                if (bytes.remaining() < BatchHeader.SIZE) {
+                    return Map.of();
+                }
+                BatchHeader batch = BatchHeader.read(bytes, bytes.position());
+                batches.put(
+                        new Writer(
+                                topic.topicId(),
+                                topic.name(),
+                                partition.index(),
+                                batch.producerId(),
+                                batch.producerEpoch()),
+                        batch);
+            }
+        }
+        return batches;
+    }
+
+    private void noteIfWritten(Map<Writer, BatchHeader> batches, ProduceResponseData response) {
         boolean areWritten = response.responses().stream()
                 .flatMap(topic -> topic.partitionResponses().stream())
                 .allMatch(result -> result.errorCode() == Errors.NONE.code());
-        if (areWritten && written.size() < WRITES_MAX) {
-            written.addAll(writes);
+        if (areWritten && written.size() < WRITERS_MAX) {
+            batches.forEach((writer, batch) -> written.merge(writer, batch.lastSequence(), Math::max));
         }
     }
 

@@ -365,7 +365,7 @@ final class NodeParts {
 
     /**
      * Begins a hand-over of each partition that this broker leads. The successor is random, because it may not serve
-     * clients either, and two such brokers must not pass a partition to and fro.
+     * clients either. So a partition soon reaches a broker that does, if it has one.
      */
     void giveAwayLeaderships() {
         for (Replica replica : directory.all()) {

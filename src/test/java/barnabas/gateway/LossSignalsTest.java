@@ -46,6 +46,7 @@ class LossSignalsTest {
     private static int topics;
 
     private PartitionId partition;
+    private long recordAgeMs;
 
     @BeforeAll
     static void start() {
@@ -98,7 +99,7 @@ class LossSignalsTest {
         ProduceRequestData request = GatewayProtocolTest.produce(partition.topic(), 0, -1, "unused");
         ByteBuffer batch = RecordBatches.build(
                 new BatchFields(0, -1, 7, (short) 0, sequence, false, false),
-                List.of(LogRecord.of(1000, null, ByteBuffer.allocate(1))));
+                List.of(LogRecord.of(System.currentTimeMillis() - recordAgeMs, null, ByteBuffer.allocate(1))));
         request.topicData().iterator().next().partitionData().get(0).setRecords(RecordBatches.asRecords(batch));
         ProduceResponseData response = ask(client, version, request, new ProduceResponseData());
         return Errors.forCode(response.responses()
@@ -159,6 +160,28 @@ class LossSignalsTest {
             assertThat(askForMetadata(producer)).isEqualTo(Errors.NONE);
             assertThat(produce(producer, 12, 2)).isEqualTo(Errors.NONE);
             assertThat(produce(producer, 12, 3)).isEqualTo(Errors.NONE);
+        }
+    }
+
+    @Test
+    void aProducerThatItsPartitionCanForgetAtAnyTimeIsNotRefused() {
+        try (RawClient producer = connect(JAVA_CLIENTS)) {
+            lose(true);
+            assertThat(produce(producer, 12, 0)).isEqualTo(Errors.NONE);
+            recordAgeMs = TimeUnit.DAYS.toMillis(2);
+            assertThat(produce(producer, 12, 1)).isEqualTo(Errors.NONE);
+            recordAgeMs = 0;
+            assertThat(produce(producer, 12, 2)).isEqualTo(Errors.NONE);
+        }
+    }
+
+    @Test
+    void theRepetitionOfAWrittenBatchIsNotRefused() {
+        try (RawClient producer = connect(JAVA_CLIENTS)) {
+            lose(true);
+            assertThat(produce(producer, 12, 0)).isEqualTo(Errors.NONE);
+            assertThat(produce(producer, 12, 0)).isEqualTo(Errors.NONE);
+            assertThat(produce(producer, 12, 1)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         }
     }
 
