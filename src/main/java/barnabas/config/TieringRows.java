@@ -48,6 +48,24 @@ public final class TieringRows {
             .variable("BARNABAS_TIERING_S3_SECRET_KEY")
             .doc("The secret of the access key.");
 
+    public static final Setting<String> S3_SESSION_TOKEN = ROWS.text("tiering.s3.session-token", "")
+            .variable("BARNABAS_TIERING_S3_SESSION_TOKEN")
+            .doc("The token of a temporary access key. It is not renewed, so it suits `barnabas remote`.");
+
+    public static final Setting<String> S3_PROXY = ROWS.text("tiering.s3.proxy", "")
+            .variable("BARNABAS_TIERING_S3_PROXY")
+            .doc("The URL of an HTTP proxy for the bucket. `HTTPS_PROXY` is not used.");
+
+    public static final Setting<String> S3_ENCRYPTION = ROWS.text("tiering.s3.encryption", "default")
+            .variable("BARNABAS_TIERING_S3_ENCRYPTION")
+            .limits(Limits.oneOf("default", "sse-s3", "sse-kms", "dsse-kms"))
+            .doc(
+                    "The encryption that each upload asks for: `sse-s3`, `sse-kms`, `dsse-kms`, or the bucket's `default`.");
+
+    public static final Setting<String> S3_KMS_KEY = ROWS.text("tiering.s3.kms-key", "")
+            .variable("BARNABAS_TIERING_S3_KMS_KEY")
+            .doc("The id or ARN of the key for `sse-kms` and `dsse-kms`. Empty: the one that Amazon manages.");
+
     public static final Setting<Duration> KEEP_DELETED = ROWS.time("tiering.keep-deleted", Duration.ofDays(1))
             .doc("How long a deleted topic stays in the store, and can be restored.");
 

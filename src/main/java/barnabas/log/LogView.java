@@ -522,4 +522,9 @@ public final class LogView {
         }
         return null;
     }
+
+    /** Whether an offset lies before the active segment. A read there ends with its segment, whatever is appended. */
+    public boolean isBeforeActiveSegment(long offset) {
+        return offset < segments[segments.length - 1].baseOffset();
+    }
 }

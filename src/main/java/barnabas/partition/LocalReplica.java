@@ -17,10 +17,10 @@ import barnabas.records.ProduceLimits;
 import barnabas.records.Recompression;
 import barnabas.records.Verdict;
 import barnabas.replication.RaftLink;
+import barnabas.tier.CachedReads;
 import barnabas.tier.NotLoadedException;
 import barnabas.tier.RemoteDamageException;
 import barnabas.tier.RemotePartition;
-import barnabas.tier.RemoteReads;
 import barnabas.tier.RemoteSearch;
 import barnabas.tier.RemoteStatus;
 import barnabas.transaction.EndRequest;
@@ -274,6 +274,11 @@ final class LocalReplica implements Replica {
     }
 
     @Override
+    public boolean isBeforeActiveSegment(long offset) {
+        return published.log().isBeforeActiveSegment(offset);
+    }
+
+    @Override
     public boolean isOnlyInStore(long offset) {
         return published.isOnlyInStore(offset);
     }
@@ -301,7 +306,7 @@ final class LocalReplica implements Replica {
         Published now = published;
         try {
             if (now.remote() != null && now.isOnlyInStore(offset)) {
-                now.remote().reads().read(Math.max(offset, now.logStart()), new RemoteReads.Limits(0, 0, false, true));
+                now.remote().reads().read(Math.max(offset, now.logStart()), new CachedReads.Limits(0, 0, false, true));
             }
             return true;
         } catch (RemoteDamageException damage) {

@@ -4,10 +4,10 @@ import barnabas.log.AbortedTransaction;
 import barnabas.log.FoundBatches;
 import barnabas.log.ReadResult;
 import barnabas.records.WireBytes;
+import barnabas.tier.CachedReads;
 import barnabas.tier.NotLoadedException;
 import barnabas.tier.RemoteDamageException;
 import barnabas.tier.RemotePartition;
-import barnabas.tier.RemoteReads;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 record LogFetch(
         Published now,
         long offset,
-        RemoteReads.Limits limits,
+        CachedReads.Limits limits,
         IsolationLevel isolation,
         long start,
         long highWatermark,
@@ -34,7 +34,7 @@ record LogFetch(
         return new LogFetch(
                 now,
                 offset,
-                new RemoteReads.Limits(now.highWatermark(), maxBytes, minOneBatch, false),
+                new CachedReads.Limits(now.highWatermark(), maxBytes, minOneBatch, false),
                 IsolationLevel.READ_UNCOMMITTED,
                 now.logStart(),
                 now.highWatermark(),
@@ -46,7 +46,7 @@ record LogFetch(
         return new LogFetch(
                 now,
                 offset,
-                new RemoteReads.Limits(now.end(isolation), maxBytes, minOneBatch, true),
+                new CachedReads.Limits(now.end(isolation), maxBytes, minOneBatch, true),
                 isolation,
                 now.earliestOffset(),
                 now.latestOffset(offset),
@@ -91,7 +91,7 @@ record LogFetch(
         }
         long from = Math.max(offset, now.logStart());
         while (from < now.log().startOffset()) {
-            RemoteReads.Batches read = remote.reads().read(from, limits);
+            CachedReads.Batches read = remote.reads().read(from, limits);
             if (read.bytes().hasRemaining() || read.nextOffset() == from) {
                 return with(Errors.NONE, new WireBytes.InMemory(read.bytes()), read.aborted());
             }

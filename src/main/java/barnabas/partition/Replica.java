@@ -120,6 +120,11 @@ public interface Replica {
      */
     FetchResult fetch(long offset, int currentLeaderEpoch, int maxBytes, boolean minOneBatch);
 
+    /** Whether a fetch from this offset cannot get more by waiting, because it ends with a segment that is closed. */
+    default boolean isBeforeActiveSegment(long offset) {
+        return false;
+    }
+
     /** Whether the record at this offset is only in the store, where only the leader reads it (rule U10). */
     default boolean isOnlyInStore(long offset) {
         return false;

@@ -215,7 +215,7 @@ final class Tiering {
             return null; // of an earlier leadership
         }
         if (result instanceof RaftCommand.StoreFailed failed) {
-            onFailed(failed.cause());
+            onFailed(failed.leadership(), failed.cause());
             return null;
         }
         if (result instanceof RaftCommand.SwitchOffChecked checked && !checked.isConfirmed()) {
@@ -237,9 +237,9 @@ final class Tiering {
     }
 
     /** The store reports its own failures, once for all partitions. */
-    private void onFailed(Throwable cause) {
+    private void onFailed(RemotePartition leading, Throwable cause) {
         if (cause instanceof StoreException) {
-            mailbox.startTimer(RaftCommand.Tick.STORE, storage.upkeepPause());
+            mailbox.startTimer(RaftCommand.Tick.STORE, leading.upkeepPause());
             return;
         }
         if (cause instanceof DamagedLogException || cause instanceof DamagedIndexException) {
@@ -273,9 +273,7 @@ final class Tiering {
             return 0;
         }
         try {
-            return remote.reads()
-                    .log()
-                    .startDue(retention(), offsets(), appender.view().sizeBytes(), due.byRetention());
+            return remote.startDue(retention(), offsets(), appender.view().sizeBytes(), due.byRetention());
         } catch (NotLoadedException withoutList) {
             return due.bySize() > localStart ? due.bySize() : 0;
         }

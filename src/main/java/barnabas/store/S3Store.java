@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,28 +14,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/** A bucket as a store. Each request ends, and is repeated twice if its failure may be transient (rule U22). */
+/** A bucket as a store. A request that stalls is ended, and a transient failure is repeated twice (rule U22). */
 final class S3Store implements ObjectStore {
-    /** So a single 503 is no outage, and does not end a restore. Brokers try again later in any case. */
+    /** So a single 503 is no outage. Brokers and commands try again later in any case. */
     private static final int ATTEMPTS = 3;
 
     private static final long FIRST_PAUSE_MS = 100;
-    private static final Duration TIMEOUT_MIN = Duration.ofSeconds(2);
-    private static final int BYTES_PER_SECOND_MIN = 1 << 20;
-
-    /** A page of a listing has 1,000 keys, which take about this much at most. */
-    private static final int PAGE_BYTES = 1 << 20;
-
     private static final int RANGE_NOT_SATISFIABLE = 416;
 
     private interface Request<T, E extends IOException> {
@@ -59,14 +52,21 @@ final class S3Store implements ObjectStore {
                     InputStream bytes = content.open()) {
                 String md5 = Md5Utils.md5AsBase64(bytes);
                 return s3.putObject(
-                        put -> put.bucket(bucket.name())
+                        put -> encrypted(put)
+                                .bucket(bucket.name())
                                 .key(bucket.prefix() + key)
-                                .contentMD5(md5)
-                                .overrideConfiguration(timeoutFor(content.sizeBytes())),
+                                .contentMD5(md5),
                         RequestBody.fromContentProvider(
                                 opened::newStream, content.sizeBytes(), "application/octet-stream"));
             }
         });
+    }
+
+    private PutObjectRequest.Builder encrypted(PutObjectRequest.Builder put) {
+        StoreLocation.Encryption encryption = bucket.encryption();
+        return encryption == null
+                ? put
+                : put.serverSideEncryption(encryption.algorithm()).ssekmsKeyId(encryption.kmsKey());
     }
 
     /** The SDK may open a content several times, and leaves the closing to us. */
@@ -100,12 +100,10 @@ final class S3Store implements ObjectStore {
     public ByteBuffer get(String key, long position, int length) throws IOException {
         return send("read", "s3:GetObject", s3 -> {
             try {
-                // The timeout covers the body only if it is read within the call.
                 return s3.getObject(
                         get -> get.bucket(bucket.name())
                                 .key(bucket.prefix() + key)
-                                .range("bytes=" + position + "-" + (position + length - 1))
-                                .overrideConfiguration(timeoutFor(length)),
+                                .range("bytes=" + position + "-" + (position + length - 1)),
                         (response, body) -> readRange(response, body, position, length));
             } catch (NoSuchKeyException missing) {
                 throw new MissingObjectException(key);
@@ -163,8 +161,7 @@ final class S3Store implements ObjectStore {
             ListObjectsV2Response page = s3.listObjectsV2(list -> list.bucket(bucket.name())
                     .prefix(bucket.prefix() + folder)
                     .delimiter(delimiter)
-                    .continuationToken(token)
-                    .overrideConfiguration(timeoutFor(PAGE_BYTES)));
+                    .continuationToken(token));
             // The SDK takes any XML for an empty listing, also the page of a web server.
             String next = page.nextContinuationToken();
             if (page.isTruncated() == null || (page.isTruncated() && (next == null || next.equals(token)))) {
@@ -182,19 +179,12 @@ final class S3Store implements ObjectStore {
     public void delete(String key) throws StoreException {
         this.<Boolean, StoreException>send("deleted from", "s3:DeleteObject", s3 -> {
             try {
-                s3.deleteObject(delete ->
-                        delete.bucket(bucket.name()).key(bucket.prefix() + key).overrideConfiguration(timeoutFor(0)));
+                s3.deleteObject(delete -> delete.bucket(bucket.name()).key(bucket.prefix() + key));
                 return true;
             } catch (NoSuchKeyException missing) {
                 return false; // unlike Amazon's, some servers say so
             }
         });
-    }
-
-    private static AwsRequestOverrideConfiguration timeoutFor(long bytes) {
-        return AwsRequestOverrideConfiguration.builder()
-                .apiCallAttemptTimeout(TIMEOUT_MIN.plusMillis(1000 * bytes / BYTES_PER_SECOND_MIN))
-                .build();
     }
 
     /** @param action completes "the store cannot be" */
@@ -205,9 +195,11 @@ final class S3Store implements ObjectStore {
                 return request.send(client());
             } catch (RuntimeException thrown) {
                 S3Failure failure = S3Failure.of(thrown, bucket, permission);
-                if (!failure.isTransient() || attempt == ATTEMPTS) {
+                if (failure.kind() == StoreException.Kind.REFUSED || attempt == ATTEMPTS) {
                     throw new StoreException(
-                            "the store " + bucket + " cannot be " + action + ": " + failure.reason(), thrown);
+                            failure.kind(),
+                            "the store " + bucket + " cannot be " + action + ": " + failure.reason(),
+                            thrown);
                 }
                 pause(attempt);
             }

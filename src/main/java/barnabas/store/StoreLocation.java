@@ -26,6 +26,8 @@ public sealed interface StoreLocation {
      * @param pathStyle whether the bucket's name is in the path of a request, and not in its host
      * @param authorities null for the CAs that Java trusts
      * @param keys null for the SDK's chain of credentials (rule U26)
+     * @param proxy null for the one that Java's system properties name, if any
+     * @param encryption null to leave it to the bucket's setting
      */
     record Bucket(
             String name,
@@ -34,7 +36,9 @@ public sealed interface StoreLocation {
             String region,
             boolean pathStyle,
             @Nullable TrustManager authorities,
-            @Nullable AccessKeys keys)
+            @Nullable AccessKeys keys,
+            @Nullable URI proxy,
+            @Nullable Encryption encryption)
             implements StoreLocation {
         public static final String SCHEME = "s3://";
 
@@ -49,5 +53,14 @@ public sealed interface StoreLocation {
         }
     }
 
-    record AccessKeys(Secret accessKey, Secret secretKey) {}
+    /** Only temporary keys have a {@code sessionToken}. */
+    record AccessKeys(Secret accessKey, Secret secretKey, @Nullable Secret sessionToken) {}
+
+    /**
+     * What each upload asks of the server.
+     *
+     * @param algorithm as in the header {@code x-amz-server-side-encryption}
+     * @param kmsKey null for the key that Amazon manages
+     */
+    record Encryption(String algorithm, @Nullable String kmsKey) {}
 }

@@ -35,7 +35,7 @@ final class CopyCheck {
 
     private final TieredStorage shared;
     private final RemoteReader reader;
-    private final RemoteList list;
+    private final ListingCache list;
     private final LeaderEpochs epochs;
     private final Generations generations;
     private final Runnable wake;
@@ -51,7 +51,7 @@ final class CopyCheck {
     CopyCheck(
             TieredStorage shared,
             RemoteReader reader,
-            RemoteList list,
+            ListingCache list,
             LeaderEpochs epochs,
             Generations generations,
             Runnable wake) {
@@ -82,7 +82,7 @@ final class CopyCheck {
 
     /** Compares the segments that the newest listing has added. */
     Result run(LogView log) throws IOException {
-        RemoteList.Known listed = list.current();
+        ListingCache.Known listed = list.current();
         LogOffsets offsets = list.offsets().upTo(log.endOffset());
         // A segment is neither adopted nor an obstacle until its transactions have ended here too.
         Map<Boolean, List<RemoteSegment>> byWaiting = listed.candidates(offsets.localStart()).stream()

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  */
 final class Generations {
     private final RemoteReader reader;
-    private final RemoteList list;
+    private final ListingCache list;
     private final LeaderEpochs epochs;
     private final BooleanSupplier areSupported;
 
@@ -26,7 +26,7 @@ final class Generations {
      */
     private final Set<String> ofLostHistory = new HashSet<>();
 
-    Generations(RemoteReader reader, RemoteList list, LeaderEpochs epochs, BooleanSupplier areSupported) {
+    Generations(RemoteReader reader, ListingCache list, LeaderEpochs epochs, BooleanSupplier areSupported) {
         this.reader = reader;
         this.list = list;
         this.epochs = epochs;

@@ -14,7 +14,7 @@ final class KnownDamage {
     private static final Duration RECHECK_PAUSE = Duration.ofSeconds(10);
 
     private final RemoteReader reader;
-    private final RemoteList list;
+    private final ListingCache list;
     private final CopyCheck copyCheck;
 
     /** The offsets at which readers have failed, with the causes. */
@@ -22,7 +22,7 @@ final class KnownDamage {
 
     private volatile long recheckNanos = System.nanoTime();
 
-    KnownDamage(RemoteReader reader, RemoteList list, CopyCheck copyCheck) {
+    KnownDamage(RemoteReader reader, ListingCache list, CopyCheck copyCheck) {
         this.reader = reader;
         this.list = list;
         this.copyCheck = copyCheck;

@@ -1,6 +1,7 @@
 package barnabas.tier;
 
 import barnabas.model.PartitionId;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -10,12 +11,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Parts of objects in memory, with the loads that bring them there (rule U13). A part stays until another one needs its
- * room. It gives way only if its reader is done with it, has left, or has not asked for it yet. Plain LRU would evict
- * parts before their first use when many partitions catch up. No method blocks. Thread-safe.
+ * room. It gives way if its reader is done with it, has left, has not asked for it yet, or has had its turn. Plain LRU
+ * would evict parts before their first use when many partitions catch up. No method blocks. Thread-safe.
  */
 final class LoadCache<V> {
     /** How long a part is kept for a reader that does not come back, and how long damage is remembered. */
@@ -23,6 +25,12 @@ final class LoadCache<V> {
 
     /** A load that nobody has asked for in this time is not begun any more (rule U22). */
     private static final long WANTED_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** After this time in the cache, a part gives way to one that a reader waits for. */
+    private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Time alone can make room, so the queue is looked at this often while its first load cannot begin. */
+    private static final Duration RECHECK_PAUSE = Duration.ofMillis(250);
 
     private static final int WAITING_MAX = 10_000;
 
@@ -42,12 +50,15 @@ final class LoadCache<V> {
 
         /** Runs something after the pause that follows a failure. */
         void afterPause(Runnable next);
+
+        void after(Duration delay, Runnable next);
     }
 
     private final class Entry {
         final Key key;
         long bytes;
         long askedNanos;
+        long loadedNanos;
 
         /** Both are dropped when the load ends. They would keep a former leader's list of objects in memory. */
         @Nullable Callable<V> load;
@@ -80,7 +91,13 @@ final class LoadCache<V> {
     private final Map<Key, Entry> spare = new LinkedHashMap<>();
 
     private final Map<Key, Entry> loading = new HashMap<>();
-    private final Map<Key, Entry> waiting = new LinkedHashMap<>();
+    private final LoadQueue<Entry> waiting = new LoadQueue<>();
+    private final LoadWindow window = new LoadWindow();
+
+    /** Why the first load in the queue could not begin. */
+    private ReaderWait.Cause obstacle = ReaderWait.Cause.STORE;
+
+    private boolean isRecheckDue;
     private long used;
     private long spareBytes;
 
@@ -108,9 +125,10 @@ final class LoadCache<V> {
             if (value != null) {
                 return value;
             }
-            Entry asked = loading.get(key);
-            if (asked == null && (waiting.size() < WAITING_MAX || waiting.containsKey(key))) {
-                asked = waiting.computeIfAbsent(key, first -> new Entry(key, bytes, load, wake));
+            Entry asked = loading.getOrDefault(key, waiting.get(key));
+            if (asked == null && waiting.size() < WAITING_MAX) {
+                asked = new Entry(key, bytes, load, wake);
+                waiting.add(key, asked);
             }
             if (asked != null) {
                 asked.askedNanos = now;
@@ -119,7 +137,16 @@ final class LoadCache<V> {
             }
         }
         beginLoads();
-        throw new NotLoadedException();
+        throw new NotLoadedException(obstacleOf(key));
+    }
+
+    private synchronized ReaderWait.Cause obstacleOf(Key key) {
+        return waiting.get(key) == null ? ReaderWait.Cause.STORE : obstacle;
+    }
+
+    /** Whether a part is in memory, or its load is under way. */
+    synchronized boolean has(Key key) {
+        return held.containsKey(key) || spare.containsKey(key) || loading.containsKey(key);
     }
 
     /** Null unless the part is loaded. Forgets its damage. */
@@ -158,11 +185,11 @@ final class LoadCache<V> {
                 }
                 return known.value;
             }
-            if (!loading.containsKey(key) && waiting.isEmpty() && used - spareBytes + bytes <= capacity / 2) {
+            if (!loading.containsKey(key) && waiting.size() == 0 && used - spareBytes + bytes <= capacity / 2) {
                 Entry ahead = new Entry(key, bytes, load, () -> {});
                 ahead.askedNanos = now;
                 ahead.isAhead = true;
-                waiting.put(key, ahead);
+                waiting.add(key, ahead);
             }
         }
         beginLoads();
@@ -193,36 +220,72 @@ final class LoadCache<V> {
         }
     }
 
-    private void beginLoads() {
-        for (Entry next = nextLoad(); next != null; next = nextLoad()) {
-            Entry entry = next;
-            loads.call(Objects.requireNonNull(entry.load)).whenComplete((value, failure) -> {
-                if (value != null || failure instanceof RemoteDamageException) {
-                    end(entry, value, (RemoteDamageException) failure);
-                } else {
-                    loads.afterPause(() -> end(entry, null, null)); // its readers would ask again at once
-                }
-            });
+    /** A load that has its room, and its share of the link. */
+    private final class Begun {
+        final Entry entry;
+        final LoadWindow.Load share;
+
+        Begun(Entry entry, LoadWindow.Load share) {
+            this.entry = entry;
+            this.share = share;
         }
     }
 
-    /** Loads begin in the order in which they were asked for. */
-    private synchronized @Nullable Entry nextLoad() {
-        long now = nanoTime.getAsLong();
-        for (Iterator<Entry> all = waiting.values().iterator(); all.hasNext(); ) {
-            Entry first = all.next();
-            boolean isWanted = now - first.askedNanos < WANTED_NANOS;
-            if (isWanted && !makeRoom(first.bytes, now)) {
-                return null;
-            }
-            all.remove();
-            if (isWanted) {
-                used += first.bytes;
-                loading.put(first.key, first);
-                return first;
-            }
+    private void beginLoads() {
+        for (Begun next = nextLoad(); next != null; next = nextLoad()) {
+            Begun begun = next;
+            loads.call(Objects.requireNonNull(begun.entry.load))
+                    .whenComplete((value, failure) -> onAnswered(begun, value, failure));
         }
-        return null;
+    }
+
+    private void onAnswered(Begun begun, @Nullable V value, @Nullable Throwable failure) {
+        synchronized (this) {
+            window.end(begun.share, value != null, nanoTime.getAsLong());
+        }
+        if (value != null || failure instanceof RemoteDamageException) {
+            end(begun.entry, value, (RemoteDamageException) failure);
+        } else {
+            loads.afterPause(() -> end(begun.entry, null, null)); // its readers would ask again at once
+        }
+    }
+
+    private synchronized @Nullable Begun nextLoad() {
+        long now = nanoTime.getAsLong();
+        Entry first = waiting.first();
+        while (first != null && now - first.askedNanos >= WANTED_NANOS) {
+            waiting.removeFirst();
+            first = waiting.first();
+        }
+        if (first == null) {
+            return null;
+        }
+        long loadedBytes = first.bytes - ENTRY_BYTES;
+        // The link comes first, so that no part gives way to a load that cannot begin.
+        boolean hasLink = window.admits(loadedBytes, now);
+        if (!hasLink || !makeRoom(first.bytes, now)) {
+            obstacle = hasLink ? ReaderWait.Cause.CACHE : ReaderWait.Cause.LINK;
+            recheckSoon();
+            return null;
+        }
+        waiting.removeFirst();
+        used += first.bytes;
+        loading.put(first.key, first);
+        return new Begun(first, window.begin(loadedBytes, now));
+    }
+
+    private void recheckSoon() {
+        if (!isRecheckDue) {
+            isRecheckDue = true;
+            loads.after(RECHECK_PAUSE, this::recheck);
+        }
+    }
+
+    private void recheck() {
+        synchronized (this) {
+            isRecheckDue = false;
+        }
+        beginLoads();
     }
 
     /** A part that is larger than the cache gets it for itself. */
@@ -235,14 +298,19 @@ final class LoadCache<V> {
             spareBytes -= oldest.bytes;
         }
         // The reader of a part that was loaded ahead may be the one that waits for this room.
-        for (Iterator<Entry> all = held.values().iterator(); used + bytes > capacity && all.hasNext(); ) {
+        evictHeld(bytes, entry -> entry.isAhead);
+        evictHeld(bytes, entry -> entry.value != null && now - entry.loadedNanos >= TURN_NANOS);
+        return used + bytes <= capacity || used == 0;
+    }
+
+    private void evictHeld(long forBytes, Predicate<Entry> givesWay) {
+        for (Iterator<Entry> all = held.values().iterator(); used + forBytes > capacity && all.hasNext(); ) {
             Entry oldest = all.next();
-            if (oldest.isAhead) {
+            if (givesWay.test(oldest)) {
                 all.remove();
                 used -= oldest.bytes;
             }
         }
-        return used + bytes <= capacity || used == 0;
     }
 
     private void end(Entry entry, @Nullable V value, @Nullable RemoteDamageException damage) {
@@ -254,7 +322,8 @@ final class LoadCache<V> {
                 entry.value = value;
                 entry.damage = damage;
                 entry.bytes = value == null ? ENTRY_BYTES : entry.bytes;
-                entry.askedNanos = nanoTime.getAsLong();
+                entry.loadedNanos = nanoTime.getAsLong();
+                entry.askedNanos = entry.loadedNanos;
                 used += entry.bytes;
                 held.put(entry.key, entry);
             }

@@ -1,8 +1,11 @@
 package barnabas.tier;
 
+import barnabas.log.file.Crc;
 import barnabas.records.BatchHeader;
 import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -37,5 +40,34 @@ final class LoadedBlock {
             }
             position += header.sizeInBytes();
         }
+    }
+
+    /**
+     * Describes runs of whole batches as blocks of their own, so that each can be loaded and verified alone.
+     *
+     * @param block the one that these bytes are of. The pieces keep its newest timestamp
+     * @param pieceBytes a piece ends with the batch that reaches this size
+     */
+    List<Footer.Block> cutIntoPieces(Footer.Block block, int pieceBytes) {
+        List<Footer.Block> pieces = new ArrayList<>();
+        long firstOffset = block.firstOffset();
+        int begin = 0;
+        for (int end = 0; end < bytes.limit(); ) {
+            BatchHeader header = BatchHeader.read(bytes, end);
+            end += header.sizeInBytes();
+            if (end - begin >= pieceBytes || end == bytes.limit()) {
+                int crc = Crc.of(bytes.slice(begin, end - begin), 0, end - begin);
+                pieces.add(new Footer.Block(
+                        firstOffset,
+                        header.nextOffset(),
+                        block.position() + begin,
+                        end - begin,
+                        block.newestMs(),
+                        crc));
+                firstOffset = header.nextOffset();
+                begin = end;
+            }
+        }
+        return pieces;
     }
 }

@@ -6,7 +6,18 @@ package barnabas.tier;
 public final class NotLoadedException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final ReaderWait.Cause waitsFor;
+
     NotLoadedException() {
+        this(ReaderWait.Cause.STORE);
+    }
+
+    NotLoadedException(ReaderWait.Cause waitsFor) {
         super("the store has not answered yet", null, false, false);
+        this.waitsFor = waitsFor;
+    }
+
+    ReaderWait.Cause waitsFor() {
+        return waitsFor;
     }
 }

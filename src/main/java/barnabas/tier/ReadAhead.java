@@ -78,7 +78,7 @@ final class ReadAhead {
                 });
     }
 
-    /** On a narrow link, many loads at once would all run into their timeouts, again and again. */
+    /** A store that fails gets only the requests that readers wait for. */
     private synchronized void endStreaks() {
         streaks.clear();
     }

@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -200,8 +201,10 @@ public record RemoteLog(List<RemoteSegment> segments) {
      *
      * @param localBytes the size of the log on the leader's disk
      * @param localDue where that log would start by the same limits
+     * @param hasOnlyMarkers is asked about a segment without a timestamp that would hold up later ones
      */
-    public long startDue(Retention kept, LogOffsets log, long localBytes, long localDue) {
+    public long startDue(
+            Retention kept, LogOffsets log, long localBytes, long localDue, Predicate<RemoteSegment> hasOnlyMarkers) {
         List<RemoteSegment> older = from(log.logStart()).segments.stream()
                 .filter(each -> each.baseOffset() < log.localStart())
                 .toList();
@@ -211,10 +214,11 @@ public record RemoteLog(List<RemoteSegment> segments) {
         for (RemoteSegment segment : older) {
             left -= bytesOnlyHere(segment, log);
             long newestMs = segment.newestMs() < 0 ? segment.storedMs() : segment.newestMs();
-            if (newestMs >= kept.oldestMs() && (kept.bytes() < 0 || left < kept.bytes())) {
+            if (newestMs < kept.oldestMs() || (kept.bytes() >= 0 && left >= kept.bytes())) {
+                due = Math.min(segment.endOffset(), log.localStart());
+            } else if (segment.newestMs() >= 0 || kept.oldestMs() < 0 || !hasOnlyMarkers.test(segment)) {
                 return due;
             }
-            due = Math.min(segment.endOffset(), log.localStart());
         }
         return localDue > log.localStart() ? localDue : due;
     }

@@ -5,6 +5,8 @@ import barnabas.log.LogView;
 import barnabas.model.BrokerId;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -29,11 +31,13 @@ public final class RemotePartition {
     private final TieredStorage shared;
     private final PartitionId id;
     private final LeaderEpochs epochs;
-    private final RemoteList list;
+    private final ListingCache list;
     private final Generations generations;
     private final CopyCheck copyCheck;
-    private final RemoteUpkeep upkeep;
-    private final RemoteReads reads;
+    private final SegmentUploader uploader;
+    private final SegmentDeleter deleter;
+    private final EmptySegments emptySegments;
+    private final CachedReads reads;
     private final KnownDamage damage;
     private volatile boolean ended;
 
@@ -42,19 +46,21 @@ public final class RemotePartition {
         this.id = id;
         this.epochs = epochs;
         RemoteReader reader = new RemoteReader(shared.storeOf(id.topic()), shared.keys(), id);
-        this.list = new RemoteList(reader, epochs, offsets);
+        this.list = new ListingCache(reader, epochs, offsets);
         this.generations = new Generations(reader, list, epochs, shared::hasGenerations);
         this.copyCheck = new CopyCheck(shared, reader, list, epochs, generations, wake);
-        this.upkeep = new RemoteUpkeep(shared, reader, list, copyCheck, epochs);
+        this.deleter = new SegmentDeleter(reader, epochs.own());
+        this.uploader = new SegmentUploader(shared, reader, list, copyCheck, epochs, deleter);
+        this.emptySegments = new EmptySegments(reader, shared.upkeep());
         this.damage = new KnownDamage(reader, list, copyCheck);
-        this.reads = new RemoteReads(shared, reader, list, damage, wake);
+        this.reads = new CachedReads(shared, reader, list, damage, wake);
     }
 
     public int leaderEpoch() {
         return epochs.own();
     }
 
-    public RemoteReads reads() {
+    public CachedReads reads() {
         return reads;
     }
 
@@ -91,7 +97,8 @@ public final class RemotePartition {
                 waiting.size(),
                 waiting.stream().mapToLong(ClosedSegment::sizeBytes).sum(),
                 damage.first(),
-                damage.conflict());
+                damage.conflict(),
+                reads.longestWait());
     }
 
     /** Lists the store if that is due, for a partition that uploads nothing. Completes as {@link #upload} does. */
@@ -110,7 +117,7 @@ public final class RemotePartition {
      */
     public CompletionStage<Long> upload(LogView log, long lastStableOffset) {
         return run(() -> {
-            long next = upkeep.upload(log, lastStableOffset);
+            long next = uploader.upload(log, lastStableOffset);
             damage.recheck();
             return next;
         });
@@ -118,12 +125,26 @@ public final class RemotePartition {
 
     /** Completes with the offset below which the brokers may delete their segments, {@code due} at most (rule U8). */
     public CompletionStage<Long> confirmBelow(LogView log, long due, Set<BrokerId> replicas) {
-        return run(() -> upkeep.confirmBelow(log, due, replicas));
+        return run(() -> uploader.confirmBelow(log, due, replicas));
     }
 
     /** Deletes the objects below a log start that a majority has recorded (rule U16). Completes with that offset. */
     public CompletionStage<Long> deleteBelow(long recordedLogStart) {
-        return run(() -> upkeep.deleteBelow(recordedLogStart));
+        return run(() -> deleter.deleteSomeBelow(recordedLogStart))
+                .thenCompose(hasMore ->
+                        hasMore ? deleteBelow(recordedLogStart) : CompletableFuture.completedStage(recordedLogStart));
+    }
+
+    /** See {@link RemoteLog#startDue}. */
+    public long startDue(RemoteLog.Retention kept, LogOffsets offsets, long localBytes, long localDue)
+            throws NotLoadedException {
+        RemoteLog log = reads.log();
+        return log.startDue(kept, offsets, localBytes, localDue, segment -> emptySegments.isKnownEmpty(segment, log));
+    }
+
+    /** How long the partition waits after its upkeep has failed. */
+    public Duration upkeepPause() {
+        return Collections.max(List.of(shared.upkeepPause(), uploader.pauseAfterFailure()));
     }
 
     /**

@@ -5,6 +5,7 @@ import barnabas.model.PartitionId;
 import barnabas.store.MissingObjectException;
 import barnabas.store.ObjectStore;
 import barnabas.store.StoreException;
+import barnabas.store.UnreadableObjectException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
@@ -78,6 +79,8 @@ record RemoteReader(ObjectStore store, StoreKeys keys, PartitionId partition) {
             }
         } catch (MissingObjectException missing) {
             fault = "it is missing";
+        } catch (UnreadableObjectException unreadable) {
+            fault = unreadable.getMessage();
         }
         throw new RemoteDamageException("offsets " + offsets + " cannot be read from the object " + key + ": " + fault);
     }

@@ -15,7 +15,7 @@ public final class RemoteSearch {
     /** A record, and the epoch of its batch. */
     public record Found(OffsetAtTime record, int leaderEpoch) {}
 
-    private final RemoteReads reads;
+    private final CachedReads reads;
 
     /** No record below this offset is the wanted one. */
     private long searchedTo;
@@ -25,7 +25,7 @@ public final class RemoteSearch {
 
     private long newestMs = BatchHeader.NO_TIMESTAMP;
 
-    public RemoteSearch(RemoteReads reads) {
+    public RemoteSearch(CachedReads reads) {
         this.reads = reads;
     }
 

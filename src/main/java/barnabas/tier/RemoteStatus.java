@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param lagSegments the closed segments that wait for their upload
  * @param damage names an object that is missing or damaged, or that contradicts the log or another object
  * @param conflict null unless {@code damage} names such a contradiction
+ * @param readerWait null unless a reader has waited long
  */
 public record RemoteStatus(
         long logStart,
@@ -20,7 +21,8 @@ public record RemoteStatus(
         int lagSegments,
         long lagBytes,
         @Nullable String damage,
-        @Nullable Conflict conflict) {
+        @Nullable Conflict conflict,
+        @Nullable ReaderWait readerWait) {
     /** How objects in the store contradict the log or each other. */
     public enum Conflict {
         /** The leader neither uploads nor deletes local segments, because an object has other records (rule U32). */

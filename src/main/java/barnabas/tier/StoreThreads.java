@@ -37,7 +37,8 @@ final class StoreThreads {
             pool.execute(() -> {
                 try {
                     result.complete(work.call());
-                } catch (Exception failure) {
+                } catch (Exception | Error failure) {
+                    // Also an error, such as a class that the SDK lacks. Otherwise its caller would wait for ever.
                     result.completeExceptionally(failure);
                 }
             });

@@ -1,21 +1,31 @@
 package barnabas.tier;
 
-import barnabas.log.AbortedBatches;
 import barnabas.log.LogView;
-import barnabas.records.CorruptBatchException;
 import barnabas.records.LogRecord;
-import barnabas.records.RecordBatches;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.apache.kafka.common.record.internal.CompressionType;
 
 /** One history of a partition, as the store alone shows it (rules U28, U29). */
 public final class StoredHistory {
     /** Offsets that cannot be read. {@code cause} is a sentence without its full stop, and names the object. */
     public record Loss(long from, long to, String cause) {}
+
+    /** Gets the committed records of a history, in order. */
+    public interface Visitor {
+        void onRecord(LogRecord record);
+
+        /** The next records are from a block whose batches mostly have this compression. */
+        default void onCompression(CompressionType compression) {}
+
+        /** The next records follow behind this loss. */
+        default void onLoss(Loss loss) {}
+
+        /** So many more bytes of {@link StoredHistory#bytesFrom} are done. */
+        default void onProgress(long bytes) {}
+    }
 
     private final RemoteReader reader;
     private final long logStart;
@@ -88,56 +98,39 @@ public final class StoredHistory {
         return log;
     }
 
+    /** The size of the segments that have the records from an offset on. */
+    public long bytesFrom(long offset) {
+        return log.from(offset).sizeBytes();
+    }
+
+    /** Begins at the log start. */
+    public List<Loss> forEachCommitted(Visitor visitor) throws IOException {
+        return forEachCommitted(logStart, visitor);
+    }
+
     /**
      * Passes on the committed records in order, and continues behind whatever is lost. Blocks.
      *
+     * @param from at least the log start
      * @return the gaps and the damaged parts, in the order of their offsets (rule U30)
      * @throws IOException if the store fails
      */
-    public List<Loss> forEachCommitted(Consumer<LogRecord> visitor) throws IOException {
-        List<Loss> losses = new ArrayList<>();
-        for (RemoteLog.Gap gap : log.gaps(logStart, endOffset())) {
-            losses.add(new Loss(gap.from(), gap.to(), reader.describe(gap)));
-        }
-        for (RemoteSegment segment : log.segments()) {
-            try {
-                read(segment, visitor, losses);
-            } catch (RemoteDamageException damage) {
-                losses.add(new Loss(segment.baseOffset(), segment.endOffset(), String.valueOf(damage.getMessage())));
-            }
-        }
-        losses.sort(Comparator.comparingLong(Loss::from));
-        return losses;
+    public List<Loss> forEachCommitted(long from, Visitor visitor) throws IOException {
+        return new HistoryReader(reader, from, visitor).read(log);
     }
 
     /** Reads everything, and returns what is lost. What retention deletes meanwhile is no loss. Blocks. */
-    public List<Loss> verify() throws IOException {
-        List<Loss> losses = forEachCommitted(record -> {});
+    public List<Loss> verify(LongConsumer onProgress) throws IOException {
+        List<Loss> losses = forEachCommitted(new Visitor() {
+            @Override
+            public void onRecord(LogRecord record) {}
+
+            @Override
+            public void onProgress(long bytes) {
+                onProgress.accept(bytes);
+            }
+        });
         long startNow = reader.listFolder().logStart();
         return losses.stream().filter(loss -> loss.to() > startNow).toList();
-    }
-
-    private void read(RemoteSegment segment, Consumer<LogRecord> visitor, List<Loss> losses) throws IOException {
-        Footer footer = reader.footer(segment);
-        AbortedBatches aborted = new AbortedBatches(footer.aborted());
-        for (Footer.Block block : footer.blocks()) {
-            try {
-                if (block.endOffset() > logStart) {
-                    RecordBatches.visit(
-                            reader.block(segment, block), Math.max(logStart, block.firstOffset()), (batch, record) -> {
-                                if (!aborted.contains(batch)) {
-                                    visitor.accept(record);
-                                }
-                            });
-                }
-            } catch (RemoteDamageException damage) {
-                losses.add(new Loss(block.firstOffset(), block.endOffset(), String.valueOf(damage.getMessage())));
-            } catch (CorruptBatchException unreadable) {
-                losses.add(new Loss(
-                        block.firstOffset(),
-                        block.endOffset(),
-                        "the records of " + segment.name() + " cannot be read: " + unreadable.getMessage()));
-            }
-        }
     }
 }

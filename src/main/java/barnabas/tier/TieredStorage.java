@@ -34,6 +34,14 @@ public final class TieredStorage {
     /** Footers have a part of the cache for themselves, so that a block never waits for the room of its own footer. */
     private static final int FOOTERS_DIVISOR = 8;
 
+    /** So have the pieces that slow readers keep. Otherwise the blocks of fast readers would push them out. */
+    private static final int PIECES_DIVISOR = 4;
+
+    /** The list of a block's pieces takes about 1 KiB, so all lists add a sixty-fourth to the cache. */
+    private static final int CACHE_BYTES_PER_UNFINISHED_BLOCK = 64 << 10;
+
+    private static final int UNFINISHED_BLOCKS_MIN = 16;
+
     /**
      * The parts of the broker that tiered storage uses.
      *
@@ -59,6 +67,8 @@ public final class TieredStorage {
     private final LoadCache.Loads loads;
     private final LoadCache<Footer> footers;
     private final LoadCache<LoadedBlock> blocks;
+    private final LoadCache<LoadedBlock> pieces;
+    private final UnfinishedBlocks unfinishedBlocks;
     private final boolean hasStore;
     private final Map<String, StoreTraffic> traffic = new ConcurrentHashMap<>();
 
@@ -73,8 +83,14 @@ public final class TieredStorage {
         this.hasStore = !(store instanceof NoStore);
         this.presence = new StorePresence(this.store, broker);
         this.loads = new StoreLoads(new StoreThreads("barnabas-store-read-", READ_THREADS), this.store);
-        this.footers = new LoadCache<>(cacheBytes / FOOTERS_DIVISOR, loads, System::nanoTime);
-        this.blocks = new LoadCache<>(cacheBytes - cacheBytes / FOOTERS_DIVISOR, loads, System::nanoTime);
+        long footerBytes = cacheBytes / FOOTERS_DIVISOR;
+        long pieceBytes = cacheBytes / PIECES_DIVISOR;
+        this.footers = new LoadCache<>(footerBytes, loads, System::nanoTime);
+        this.pieces = new LoadCache<>(pieceBytes, loads, System::nanoTime);
+        this.blocks = new LoadCache<>(cacheBytes - footerBytes - pieceBytes, loads, System::nanoTime);
+        this.unfinishedBlocks = new UnfinishedBlocks(
+                (int) Math.max(UNFINISHED_BLOCKS_MIN, cacheBytes / CACHE_BYTES_PER_UNFINISHED_BLOCK),
+                sizes.blockBytes());
     }
 
     private record StoreLoads(StoreThreads threads, WatchedStore store) implements LoadCache.Loads {
@@ -85,7 +101,12 @@ public final class TieredStorage {
 
         @Override
         public void afterPause(Runnable next) {
-            CompletableFuture.delayedExecutor(store.readPause().toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+            after(store.readPause(), next);
+        }
+
+        @Override
+        public void after(Duration delay, Runnable next) {
+            CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(next);
         }
     }
@@ -108,8 +129,8 @@ public final class TieredStorage {
         return broker.confirmSwitchedOff().apply(topicId);
     }
 
-    /** How long a partition waits after its upkeep has failed. */
-    public Duration upkeepPause() {
+    /** How long upkeep waits after it has failed. */
+    Duration upkeepPause() {
         return store.upkeepPause();
     }
 
@@ -165,5 +186,13 @@ public final class TieredStorage {
 
     LoadCache<LoadedBlock> blocks() {
         return blocks;
+    }
+
+    LoadCache<LoadedBlock> pieces() {
+        return pieces;
+    }
+
+    UnfinishedBlocks unfinishedBlocks() {
+        return unfinishedBlocks;
     }
 }

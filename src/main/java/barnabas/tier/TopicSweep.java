@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,7 @@ final class TopicSweep {
     private final Duration keepDeleted;
     private final List<String> unknown = new ArrayList<>();
     private final List<StoreKeys.TopicFolder> expired = new ArrayList<>();
+    private @Nullable StoreException firstFailure;
     private long nextAfterMs = INTERVAL.toMillis();
 
     TopicSweep(ObjectStore store, WallClock clock, Duration keepDeleted) {
@@ -46,20 +48,39 @@ final class TopicSweep {
         this.keepDeleted = keepDeleted;
     }
 
-    /** Marks come FIRST, because removing can take hours, or fail each time. Blocks. */
+    /**
+     * Marks come FIRST, because removing can take hours, or fail each time. Blocks.
+     *
+     * @throws StoreException if a request has failed. A failure in one topic does not hold up the others
+     */
     Result run(StoreKeys cluster, Function<Uuid, TopicState> states) throws IOException {
         for (String ofName : store.children(cluster.topics()).folders()) {
             for (String ofId : store.children(ofName).folders()) {
                 StoreKeys.TopicFolder topic = StoreKeys.TopicFolder.of(ofId);
                 if (topic != null) {
-                    sweep(topic, states.apply(topic.id()));
+                    goOnAfterFailure(() -> sweep(topic, states.apply(topic.id())));
                 }
             }
         }
         for (StoreKeys.TopicFolder topic : expired) {
-            remove(topic);
+            goOnAfterFailure(() -> remove(topic));
+        }
+        if (firstFailure != null) {
+            throw firstFailure;
         }
         return new Result(List.copyOf(unknown), Duration.ofMillis(nextAfterMs));
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private void goOnAfterFailure(Step step) throws IOException {
+        try {
+            step.run();
+        } catch (StoreException failed) {
+            firstFailure = firstFailure == null ? failed : firstFailure;
+        }
     }
 
     private void sweep(StoreKeys.TopicFolder topic, TopicState state) throws IOException {
@@ -113,11 +134,13 @@ final class TopicSweep {
 
     /** The mark goes LAST, so that the next pass continues after a failure. */
     private void remove(StoreKeys.TopicFolder topic) throws StoreException {
+        Deletions deletions = new Deletions(store);
         for (String partition : store.children(topic.key()).folders()) {
             for (ObjectStore.Listed object : objects(topic, partition)) {
-                store.delete(object.key());
+                deletions.tryDelete(object.key());
             }
         }
+        deletions.requireNoFailure();
         store.delete(topic.deletionMark());
         LOG.info("removed the deleted topic={} id={} from the store", topic.name(), topic.id());
     }

@@ -5,8 +5,10 @@ import barnabas.events.EventKind;
 import barnabas.events.Events;
 import barnabas.store.MissingObjectException;
 import barnabas.store.ObjectStore;
+import barnabas.store.ProgressStream;
 import barnabas.store.StoreException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -47,7 +49,7 @@ final class WatchedStore implements ObjectStore {
     private final List<Outage> outages = List.of(listings, writes, reads, deletions);
 
     /**
-     * @param hangsAfter a request that takes longer is reported. It cannot be ended, because a file system may ignore
+     * @param hangsAfter a request without progress for longer is reported. It cannot be ended, because a file system may ignore
      *     that
      */
     WatchedStore(ObjectStore store, Events events, InstantSource clock, Duration hangsAfter) {
@@ -62,6 +64,44 @@ final class WatchedStore implements ObjectStore {
     }
 
     private record Failure(String cause, long atNanos) {}
+
+    /** Reports a request that makes no progress. */
+    private final class Hang {
+        private final Outage outage;
+        private volatile long progressNanos = System.nanoTime();
+        private volatile boolean hasEnded;
+        private volatile CompletableFuture<Boolean> timer = CompletableFuture.completedFuture(false);
+
+        Hang(Outage outage) {
+            this.outage = outage;
+        }
+
+        void onProgress() {
+            progressNanos = System.nanoTime();
+        }
+
+        void checkAfter(long nanos) {
+            timer = new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS);
+            timer.thenRun(this::check);
+        }
+
+        private void check() {
+            long leftNanos = hangsAfter.toNanos() - (System.nanoTime() - progressNanos);
+            if (!hasEnded && leftNanos > 0) {
+                checkAfter(leftNanos);
+            } else if (!hasEnded) {
+                outage.failed(new StoreException(
+                        "the store " + store + " cannot be " + outage.done + ": it has not answered for "
+                                + hangsAfter.toSeconds() + " s",
+                        null));
+            }
+        }
+
+        void end() {
+            hasEnded = true;
+            timer.complete(false); // which cancels it
+        }
+    }
 
     /** The failures of one kind of request since its last success. */
     private final class Outage {
@@ -78,16 +118,11 @@ final class WatchedStore implements ObjectStore {
         }
 
         <T, E extends IOException> T watch(Request<T, E> request) throws E {
-            CompletableFuture<Boolean> ended = new CompletableFuture<>();
-            ended.completeOnTimeout(false, hangsAfter.toMillis(), TimeUnit.MILLISECONDS)
-                    .thenAccept(inTime -> {
-                        if (!inTime) {
-                            failed(new StoreException(
-                                    "the store " + store + " cannot be " + done + ": it has not answered for "
-                                            + hangsAfter.toSeconds() + " s",
-                                    null));
-                        }
-                    });
+            return watch(new Hang(this), request);
+        }
+
+        <T, E extends IOException> T watch(Hang hang, Request<T, E> request) throws E {
+            hang.checkAfter(hangsAfter.toNanos());
             try {
                 T result = request.run();
                 succeeded();
@@ -100,7 +135,7 @@ final class WatchedStore implements ObjectStore {
                 }
                 throw failure;
             } finally {
-                ended.complete(true);
+                hang.end();
             }
         }
 
@@ -132,11 +167,15 @@ final class WatchedStore implements ObjectStore {
             return latest != null ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos) : 0;
         }
 
-        /** Grows with the outage, however many partitions have failed in it. The jitter keeps them apart. */
         Duration pause() {
-            long most = Math.min(PAUSE_MAX.toMillis(), Math.max(2 * PAUSE_MIN.toMillis(), lastedMs()));
-            return Duration.ofMillis(ThreadLocalRandom.current().nextLong(most / 2, most + 1));
+            return pauseAfter(lastedMs());
         }
+    }
+
+    /** Grows with an outage, however many partitions have failed in it. The jitter keeps them apart. */
+    static Duration pauseAfter(long outageMs) {
+        long most = Math.min(PAUSE_MAX.toMillis(), Math.max(2 * PAUSE_MIN.toMillis(), outageMs));
+        return Duration.ofMillis(ThreadLocalRandom.current().nextLong(most / 2, most + 1));
     }
 
     /** How long to wait after a read has failed. */
@@ -170,10 +209,43 @@ final class WatchedStore implements ObjectStore {
 
     @Override
     public void put(String key, Content content) throws IOException {
-        writes.watch(() -> {
-            store.put(key, content);
+        Hang hang = new Hang(writes);
+        writes.watch(hang, () -> {
+            store.put(key, new WatchedContent(content, hang::onProgress));
             return key;
         });
+    }
+
+    private record WatchedContent(Content content, Runnable onProgress) implements Content {
+        @Override
+        public long sizeBytes() {
+            return content.sizeBytes();
+        }
+
+        @Override
+        public InputStream open() throws IOException {
+            return new ProgressStream(content.open(), onProgress);
+        }
+    }
+
+    /**
+     * While writes fail, tries an empty object before anybody reads a segment for an upload (rule U22). Its success
+     * does not end the outage, because a store that is full can still take empty objects.
+     */
+    void probeIfWritesFail(String emptyObject) throws IOException {
+        Failure latest = writes.latest;
+        if (latest == null) {
+            return;
+        }
+        if (System.nanoTime() - latest.atNanos() < PAUSE_MIN.toNanos()) {
+            throw new StoreException(latest.cause(), null); // another partition has just tried
+        }
+        try {
+            store.put(emptyObject, Content.EMPTY);
+        } catch (StoreException still) {
+            writes.failed(still);
+            throw still;
+        }
     }
 
     @Override

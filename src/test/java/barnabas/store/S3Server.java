@@ -139,7 +139,9 @@ public final class S3Server implements AutoCloseable {
                 "us-east-1",
                 true,
                 null,
-                new StoreLocation.AccessKeys(new Secret(accessKey), new Secret(secretKey)));
+                new StoreLocation.AccessKeys(new Secret(accessKey), new Secret(secretKey), null),
+                null,
+                null);
     }
 
     /** The settings of a broker whose store is this folder of the bucket. */

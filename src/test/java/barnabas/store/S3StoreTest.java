@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.it.Certificates;
 import barnabas.model.Secret;
+import barnabas.testkit.process.FreePorts;
 import barnabas.testkit.process.LocalBroker;
 import barnabas.tls.Authorities;
 import com.sun.net.httpserver.HttpExchange;
@@ -17,10 +18,12 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +64,9 @@ class S3StoreTest {
                         "us-east-1",
                         true,
                         authorities,
-                        new StoreLocation.AccessKeys(new Secret("id"), new Secret("secret")))
+                        new StoreLocation.AccessKeys(new Secret("id"), new Secret("secret"), null),
+                        null,
+                        null)
                 .open();
     }
 
@@ -183,6 +188,58 @@ class S3StoreTest {
                         each.getRequestURI() + " " + each.getRequestHeaders().getFirst("Content-MD5"))
                 .hasSize(2)
                 .containsOnly("/records/prod/a " + md5);
+    }
+
+    /** The whole request takes longer than the timeout for its progress. */
+    @Test
+    void aDownloadOnANarrowLinkIsNotEnded(@TempDir Path folder) throws IOException {
+        try (TestBucket bucket = new TestBucket(folder)) {
+            bucket.objects().put("a", ObjectStore.Content.of(new byte[150_000]));
+            bucket.narrow(60_000);
+            ObjectStore narrow = bucket.open();
+
+            assertThat(narrow.get("a", 0, 150_000).remaining()).isEqualTo(150_000);
+            assertThat(bucket.downloadedBytes()).isEqualTo(150_000);
+            narrow.close();
+        }
+    }
+
+    @Test
+    void aListingThatIsAlwaysSlowSucceeds(@TempDir Path folder) throws IOException {
+        try (TestBucket bucket = new TestBucket(folder)) {
+            bucket.objects().put("a", ObjectStore.Content.EMPTY);
+            bucket.delay(Duration.ofMillis(3200));
+            ObjectStore slow = bucket.open();
+
+            assertThat(slow.list("")).hasSize(1);
+            slow.close();
+        }
+    }
+
+    /** The test's server is the proxy. Nothing listens at the endpoint. */
+    @Test
+    void anUploadGoesThroughTheProxyWithItsTokenAndItsEncryption() throws IOException {
+        answers.add(answer(200, ""));
+        URI endpoint = URI.create("http://127.0.0.1:" + FreePorts.take(1).get(0));
+        ObjectStore proxied = new StoreLocation.Bucket(
+                        "records",
+                        "",
+                        endpoint,
+                        "us-east-1",
+                        true,
+                        null,
+                        new StoreLocation.AccessKeys(new Secret("id"), new Secret("secret"), new Secret("token")),
+                        URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
+                        new StoreLocation.Encryption("aws:kms", "key-1"))
+                .open();
+
+        proxied.put("a", ObjectStore.Content.EMPTY);
+        proxied.close();
+
+        assertThat(requests.element().getRequestURI()).isEqualTo(endpoint.resolve("/records/a"));
+        assertThat(Stream.of("security-token", "server-side-encryption", "server-side-encryption-aws-kms-key-id"))
+                .map(name -> requests.element().getRequestHeaders().getFirst("x-amz-" + name))
+                .containsExactly("token", "aws:kms", "key-1");
     }
 
     @Test

@@ -2,12 +2,14 @@ package barnabas.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import barnabas.store.StoreException;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +32,7 @@ class LoadCacheTest implements LoadCache.Loads {
 
     private final Queue<Runnable> loads = new ArrayDeque<>();
     private final Queue<Runnable> pauses = new ArrayDeque<>();
+    private final Queue<Runnable> timers = new ArrayDeque<>();
     private final List<Integer> woken = new ArrayList<>();
     private long nowNanos;
     private final LoadCache<String> cache = new LoadCache<>(5 * PART_BYTES / 2, this, () -> nowNanos);
@@ -49,6 +53,11 @@ class LoadCacheTest implements LoadCache.Loads {
     @Override
     public void afterPause(Runnable next) {
         pauses.add(next);
+    }
+
+    @Override
+    public void after(Duration delay, Runnable next) {
+        timers.add(next);
     }
 
     private static LoadCache.Key key(int part) {
@@ -102,16 +111,38 @@ class LoadCacheTest implements LoadCache.Loads {
     }
 
     @Test
-    void aPartGivesWayWhenItsReaderHasLeft() {
+    void aSlowReaderKeepsItsPartForOneTurnWhileAnotherOneWaits() {
         askAndLoad(1, 2);
-        pass(9);
-        askAndLoad(1, 3);
-        assertThat(get(3)).isEqualTo("later");
+        assertThat(waitsFor(cache, key(3), PART_BYTES)).isEqualTo(ReaderWait.Cause.CACHE);
+        get(3);
 
         pass(1);
-        askAndLoad(3);
+        get(1);
+        timers.remove().run();
+        askAndLoad();
 
+        assertThat(woken).containsExactly(1, 2, 3);
         assertThat(List.of(get(1), get(3))).containsExactly("part 1", "part 3");
+    }
+
+    private static ReaderWait.Cause waitsFor(LoadCache<String> cache, LoadCache.Key key, int bytes) {
+        return catchThrowableOfType(NotLoadedException.class, () -> cache.get(key, bytes, () -> "loaded", () -> {}))
+                .waitsFor();
+    }
+
+    @Test
+    void loadsWaitForTheLinkAndTopicsTakeTurns() throws Exception {
+        int block = 4 << 20;
+        LoadCache<String> large = new LoadCache<>(100L * block, this, () -> nowNanos);
+        LoadCache.Key ofOtherTopic = new LoadCache.Key(new PartitionId("bills", 0, new Uuid(3, 4)), SEGMENT, 0);
+        IntStream.range(0, 32).forEach(part -> waitsFor(large, key(part), block));
+
+        assertThat(waitsFor(large, key(1), block)).isEqualTo(ReaderWait.Cause.STORE);
+        assertThat(waitsFor(large, ofOtherTopic, block)).isEqualTo(ReaderWait.Cause.LINK);
+        assertThat(loads).hasSize(2);
+
+        IntStream.range(0, 4).forEach(load -> loads.remove().run());
+        assertThat(large.get(ofOtherTopic, block, () -> "again", () -> {})).isEqualTo("loaded");
     }
 
     @Test
@@ -119,7 +150,6 @@ class LoadCacheTest implements LoadCache.Loads {
         askAndLoad(1, 2, 3);
         pass(30);
         askAndLoad(4);
-
         assertThat(woken).containsExactly(1, 2, 4);
     }
 

@@ -7,12 +7,15 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
-/** A store that notes what it is asked, and whose deletions can arrive late. */
+/** A store that notes what it is asked, whose deletions can arrive late, and which can refuse to change some objects. */
 final class ObservedStore implements ObjectStore {
     final List<String> listedFolders = new CopyOnWriteArrayList<>();
     final AtomicLong readBytes = new AtomicLong();
 
+    final List<String> attemptedKeys = new CopyOnWriteArrayList<>();
+    volatile Predicate<String> refusedKeys = any -> false;
     private final ObjectStore store;
     private final List<String> delayedDeletions = new CopyOnWriteArrayList<>();
     private volatile boolean delaysDeletions;
@@ -36,6 +39,7 @@ final class ObservedStore implements ObjectStore {
 
     @Override
     public void put(String key, Content content) throws IOException {
+        attempt(key);
         store.put(key, content);
     }
 
@@ -59,10 +63,18 @@ final class ObservedStore implements ObjectStore {
 
     @Override
     public void delete(String key) throws StoreException {
+        attempt(key);
         if (delaysDeletions) {
             delayedDeletions.add(key);
         } else {
             store.delete(key);
+        }
+    }
+
+    private void attempt(String key) throws StoreException {
+        attemptedKeys.add(key);
+        if (refusedKeys.test(key)) {
+            throw new StoreException("the test refuses " + key, null);
         }
     }
 }

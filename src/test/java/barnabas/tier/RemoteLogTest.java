@@ -13,6 +13,8 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The path through a listing (rules U3, U4). */
 class RemoteLogTest {
@@ -218,7 +220,12 @@ class RemoteLogTest {
                 .mapToObj(base -> new RemoteSegment(
                         new Position(1, base), new Position(1, base + 10), base + 10, 100, 1, 0, 200, 0))
                 .toList());
-        return log.startDue(new RemoteLog.Retention(bytes, oldestMs), new LogOffsets(0, 30, 50, 50), 200, localDue);
+        return log.startDue(
+                new RemoteLog.Retention(bytes, oldestMs),
+                new LogOffsets(0, 30, 50, 50),
+                200,
+                localDue,
+                segment -> false);
     }
 
     /** Rule U17. */
@@ -242,5 +249,23 @@ class RemoteLogTest {
         assertThat(startDue(-1, 25, 30, 0, 20)).isEqualTo(10);
         assertThat(startDue(-1, 31, 30, 0, 20)).isEqualTo(30);
         assertThat(startDue(1000, 1000, 30)).isZero();
+    }
+
+    /** Rule U17. The store was copied at the time 1000, and the first segment has no timestamp. */
+    @ParameterizedTest
+    @CsvSource({"true, 25, 20", "true, 15, 0", "false, 25, 0"})
+    void aSegmentWithOnlyMarkersGoesWithTheNextOne(boolean hasOnlyMarkers, long oldestMs, long due) {
+        RemoteLog log = new RemoteLog(List.of(
+                new RemoteSegment(new Position(1, 0), new Position(1, 10), -1, 100, 1, 0, 200, 1000),
+                new RemoteSegment(new Position(1, 10), new Position(1, 20), 20, 100, 1, 0, 200, 1000),
+                new RemoteSegment(new Position(1, 20), new Position(1, 30), 30, 100, 1, 0, 200, 1000)));
+
+        assertThat(log.startDue(
+                        new RemoteLog.Retention(-1, oldestMs),
+                        new LogOffsets(0, 30, 50, 50),
+                        200,
+                        30,
+                        segment -> hasOnlyMarkers))
+                .isEqualTo(due);
     }
 }

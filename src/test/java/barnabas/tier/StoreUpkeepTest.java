@@ -1,6 +1,7 @@
 package barnabas.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.log.WallClock;
@@ -129,6 +130,20 @@ class StoreUpkeepTest implements WallClock {
 
         assertThat(isStored(OLD)).isFalse();
         assertThat(isStored(NEW)).isTrue();
+    }
+
+    @Test
+    void anObjectThatCannotBeDeletedHoldsUpNoLaterTopic() throws IOException {
+        ObservedStore refusing = new ObservedStore(store);
+        refusing.refusedKeys = key -> key.startsWith(OLD.key() + "0/");
+        new TopicSweep(refusing, this, DAY).run(KEYS, id -> TopicSweep.TopicState.DELETED);
+        ahead = DAY;
+
+        assertThatThrownBy(() -> new TopicSweep(refusing, this, DAY).run(KEYS, id -> TopicSweep.TopicState.DELETED))
+                .hasMessageContaining(OLD.key());
+
+        assertThat(isStored(NEW)).isFalse();
+        assertThat(root.resolve(OLD.deletionMark())).exists();
     }
 
     @Test

@@ -2,6 +2,7 @@ package barnabas.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import barnabas.events.Event;
 import barnabas.events.EventKind;
@@ -18,6 +19,7 @@ import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import barnabas.store.DirectoryStore;
 import barnabas.store.ObjectStore;
+import barnabas.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,6 +203,81 @@ class UploadTest {
         assertThat(upload(leader, END)).isEqualTo(40);
         assertThat(confirmAll(leader)).isEqualTo(40);
         assertThat(events).extracting(Event::kind).containsExactly(EventKind.REMOTE_DAMAGED);
+    }
+
+    /** Rule U22. */
+    @Test
+    void whileWritesFailOnlyAnEmptyObjectIsTried() {
+        RemotePartition leader = lead(EPOCH, 100);
+        upload(leader, END);
+        observed.refusedKeys = any -> true;
+        assertThatThrownBy(() -> upload(leader, END)).hasCauseInstanceOf(StoreException.class);
+        observed.attemptedKeys.clear();
+
+        await().until(() -> leader.upload(log.view(), END)
+                .handle((next, failure) -> observed.attemptedKeys.size() >= 2)
+                .toCompletableFuture()
+                .join());
+        assertThat(observed.attemptedKeys).containsOnly("cluster/brokers/1");
+
+        observed.refusedKeys = any -> false;
+        await().ignoreExceptions().until(() -> upload(leader, END) == 40);
+        assertThat(events)
+                .extracting(Event::kind)
+                .containsExactly(EventKind.STORE_UNAVAILABLE, EventKind.STORE_AVAILABLE);
+    }
+
+    /** Rule U16. */
+    @Test
+    void onlyTheFirstMoveOfTheLogStartListsTheFolder() throws IOException {
+        RemotePartition leader = lead(EPOCH, 2);
+        upload(leader, END);
+        leader.deleteBelow(2).toCompletableFuture().join();
+        observed.listedFolders.clear();
+
+        for (long end = 8; end <= 20; end += 4) {
+            assertThat(upload(leader, END)).isEqualTo(end);
+            leader.deleteBelow(end - 4).toCompletableFuture().join();
+        }
+
+        assertThat(observed.listedFolders).isEmpty();
+        assertThat(store.list(""))
+                .extracting(object -> StoreKeys.name(object.key()))
+                .containsExactly(stored().log().at(16).name(), "start-16-" + EPOCH);
+    }
+
+    /** Rule U16. */
+    @Test
+    void anObjectThatCannotBeDeletedHoldsUpNoOther() throws IOException {
+        RemotePartition leader = lead(EPOCH, 100);
+        upload(leader, END);
+        upload(leader, END);
+        List<RemoteSegment> segments = stored().log().segments();
+        observed.refusedKeys = key -> key.endsWith(segments.get(0).name());
+
+        assertThatThrownBy(() -> leader.deleteBelow(40).toCompletableFuture().join())
+                .hasCauseInstanceOf(StoreException.class);
+        assertThat(object(segments.get(1))).doesNotExist();
+
+        observed.refusedKeys = any -> false;
+        leader.deleteBelow(40).toCompletableFuture().join();
+        assertThat(object(segments.get(0))).doesNotExist();
+    }
+
+    /** Rule U16. */
+    @Test
+    void moreSegmentsThanOneTurnDeletesAreAllDeleted() throws IOException {
+        int count = SegmentDeleter.SEGMENTS_PER_TURN + 1;
+        for (int base = 0; base < count; base++) {
+            Path file = object(new RemoteSegment(new Position(1, base), new Position(1, base + 1), 0, 0, 1, 0, 0, 0));
+            Files.createDirectories(file.getParent());
+            Files.createFile(file);
+        }
+
+        lead(EPOCH, 100).deleteBelow(count).toCompletableFuture().join();
+
+        assertThat(store.list("")).singleElement().matches(object -> object.key()
+                .contains("/start-"));
     }
 
     /** Rule U16. */

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,5 +64,37 @@ class WatchedStoreTest {
                 .extracting(Event::kind)
                 .containsExactly(EventKind.STORE_UNAVAILABLE, EventKind.STORE_AVAILABLE);
         assertThat(events.element().cause()).contains("has not answered");
+    }
+
+    @Test
+    void aLongUploadThatMakesProgressIsNoOutage() throws IOException {
+        Duration hangsAfter = Duration.ofSeconds(1);
+        long endNanos =
+                System.nanoTime() + hangsAfter.multipliedBy(3).dividedBy(2).toNanos();
+        InputStream slow = new InputStream() {
+            @Override
+            public int read() {
+                LockSupport.parkNanos(1_000_000);
+                return System.nanoTime() - endNanos < 0 ? 0 : -1;
+            }
+
+            @Override
+            public int read(byte[] into, int at, int length) {
+                return read() < 0 ? -1 : 0;
+            }
+        };
+        watched(folder, hangsAfter).put("a", new ObjectStore.Content() {
+            @Override
+            public long sizeBytes() {
+                return 0;
+            }
+
+            @Override
+            public InputStream open() {
+                return slow;
+            }
+        });
+
+        assertThat(events).isEmpty();
     }
 }

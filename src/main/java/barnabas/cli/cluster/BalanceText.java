@@ -1,6 +1,7 @@
 package barnabas.cli.cluster;
 
 import barnabas.balance.BrokerStatus;
+import barnabas.cli.common.Durations;
 import barnabas.cli.common.Sizes;
 import barnabas.cli.common.Table;
 import barnabas.events.Printable;
@@ -72,7 +73,7 @@ record BalanceText(Balance plan) {
                             : copied(totals.copiedBytes(), totals.copiedBytes() + totals.bytes()));
         }
         if (totals.seconds() > 1) {
-            parts.add("about " + time(totals.seconds()));
+            parts.add("about " + Durations.rounded(totals.seconds()));
         }
         if (totals.stuck() > 0) {
             parts.add(totals.stuck() + " stuck");
@@ -163,13 +164,5 @@ record BalanceText(Balance plan) {
 
     static String copied(long bytes, long total) {
         return Sizes.rounded(bytes) + " of " + Sizes.rounded(total) + " copied";
-    }
-
-    static String time(long seconds) {
-        long minutes = (seconds + 59) / 60;
-        if (seconds < 60) {
-            return seconds + " s";
-        }
-        return minutes < 120 ? minutes + " min" : Math.round(minutes / 60.0) + " h";
     }
 }

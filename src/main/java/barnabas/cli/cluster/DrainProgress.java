@@ -1,5 +1,7 @@
 package barnabas.cli.cluster;
 
+import barnabas.cli.common.Durations;
+
 /** Describes how far a drain is. The time left follows from the rate so far. */
 final class DrainProgress {
     /** Before this, the rate mostly shows how long the first moves take to begin. */
@@ -21,6 +23,6 @@ final class DrainProgress {
         long seconds = copiedBytes == 0 ? 0 : Math.round((nowMs - begunMs) / 1000.0 * leftBytes / copiedBytes);
         return seconds == 0 || nowMs - begunMs < ESTIMATE_AFTER_MS
                 ? line
-                : line + ", about " + BalanceText.time(seconds);
+                : line + ", about " + Durations.rounded(seconds);
     }
 }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         name = "why",
         description = {
             "Show the history of a partition: its current leader, and the events of all brokers with their causes.",
-            "If consumers with read_committed wait for a transaction, it is named.",
+            "If consumers wait for a transaction or for the store of a tiered topic, it says so.",
             "Brokers that started or stopped meanwhile are included. --group shows the history of a group,"
                     + " and what the records of a share group wait for."
         },
@@ -80,6 +80,7 @@ public final class WhyCommand extends Subcommand {
             if (queue != null) {
                 explainQueue(queue);
             }
+            terminal.print(new WaitingReaders(management.reader()).ofTopics(topicsOfGroup()));
         } catch (CommandFailure | ApiReader.RequestFailed e) {
             unavailable = e;
         }
@@ -90,6 +91,12 @@ public final class WhyCommand extends Subcommand {
         }
         printHistory("group " + group, history.events(), history.silent());
         return 0;
+    }
+
+    /** The topics that its members read, and those of its offsets. */
+    private List<String> topicsOfGroup() throws InterruptedException {
+        String name = URLEncoder.encode(group, StandardCharsets.UTF_8).replace("+", "%20");
+        return management.get("/api/groups/" + name).body().findValuesAsText("topic");
     }
 
     private void explainQueue(QueueState queue) throws IOException, InterruptedException {
@@ -151,7 +158,7 @@ public final class WhyCommand extends Subcommand {
                 + (led ? ", in sync " : ", in sync last ")
                 + now.path("inSync")
                 + (now.path("offline").isEmpty() ? "" : ", offline " + now.path("offline")) + ".\n"
-                + (led ? openTransactions(target) : "");
+                + (led ? openTransactions(target) + new WaitingReaders(management.reader()).of(target) : "");
     }
 
     private String openTransactions(PartitionName target) throws InterruptedException {

@@ -83,7 +83,7 @@ final class RemoteListCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        StoreCatalog catalog = store.read(null);
+        StoreCatalog catalog = store.read(null, terminal);
         Listing listing = new Listing(
                 catalog.topics().stream().map(Entry::of).toList(),
                 catalog.unknown().stream().map(ObjectStore.Listed::key).toList());

@@ -55,12 +55,14 @@ final class RemoteVerifyCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         List<StoredPartition> partitions = topic.read(terminal).partitions();
+        long bytes = partitions.stream()
+                .flatMap(partition -> chosen(partition).stream())
+                .mapToLong(history -> history.bytesFrom(history.logStart()))
+                .sum();
+        JobProgress progress = new JobProgress(terminal.err(), "verified", bytes, System::nanoTime);
         List<Verified> verified = new ArrayList<>();
         for (StoredPartition partition : partitions) {
-            for (StoredHistory history :
-                    topic.choosesHistory() ? List.of(topic.historyOf(partition)) : partition.histories()) {
-                verified.add(verify(partition, history));
-            }
+            chosen(partition).forEach(history -> verified.add(verify(partition, history, progress)));
         }
         terminal.print(format.of(verified, () -> text(verified, ShownHistory.allOf(partitions))));
         return verified.stream().allMatch(each -> each.lost().isEmpty() && !each.collides())
@@ -68,7 +70,11 @@ final class RemoteVerifyCommand extends Subcommand {
                 : CommandFailure.FAILED;
     }
 
-    private Verified verify(StoredPartition partition, StoredHistory history) {
+    private List<StoredHistory> chosen(StoredPartition partition) {
+        return topic.choosesHistory() ? List.of(topic.historyOf(partition)) : partition.histories();
+    }
+
+    private Verified verify(StoredPartition partition, StoredHistory history, JobProgress progress) {
         // A partition with fewer histories contributes its newest one, whose objects nobody should be led to remove.
         boolean listsObjects = partition.histories().size() > 1 && topic.chooses(history);
         try {
@@ -78,7 +84,7 @@ final class RemoteVerifyCommand extends Subcommand {
                     history.log().sizeBytes(),
                     history.logStart(),
                     history.endOffset(),
-                    history.verify(),
+                    history.verify(progress::add),
                     history.number(),
                     partition.hasCollision(),
                     listsObjects ? history.exclusiveObjects() : List.of());

@@ -3,124 +3,133 @@ package barnabas.cli.remote;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ConnectionOptions;
 import barnabas.cli.common.ErrorMessages;
-import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
-import java.time.Duration;
+import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 
-/** The new topic of a restore. Each method blocks, and throws a {@link KafkaException} if records were refused. */
+/** The new topic of a restore. Each method blocks. */
 final class RestoredTopic implements AutoCloseable {
     /**
      * The source may have allowed larger records than the default, and no record that can be read is larger than this.
      */
-    private static final int RECORD_BYTES_MAX = RecordBatches.DECOMPRESSED_MAX + (1 << 20);
+    static final int RECORD_BYTES_MAX = RecordBatches.DECOMPRESSED_MAX + (1 << 20);
 
-    /** Whatever the brokers' defaults are, the records must stay, and keep their timestamps. */
+    /** Whatever the brokers' defaults are, the records must stay, and keep their timestamps and compression. */
     private static final Map<String, String> KEEPS_ALL = Map.of(
             TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
+            TopicConfig.COMPRESSION_TYPE_CONFIG, "producer",
             TopicConfig.RETENTION_MS_CONFIG, "-1",
             TopicConfig.RETENTION_BYTES_CONFIG, "-1",
             TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, "CreateTime");
 
-    /** These are removed when all records are written. */
+    /** These are removed when all records are written, so they also show that a restore was interrupted. */
     private static final Map<String, String> ACCEPTS_ALL = Map.of(
             TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(RECORD_BYTES_MAX),
             TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE),
             TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE));
 
-    private static final Map<String, String> OF_PRODUCER = Map.of(
-            ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Integer.toString(RECORD_BYTES_MAX),
-            ProducerConfig.BUFFER_MEMORY_CONFIG, Integer.toString(RECORD_BYTES_MAX),
-            ProducerConfig.BATCH_SIZE_CONFIG, Integer.toString(256 * 1024));
-
     private final String name;
     private final Admin admin;
-    private final Producer<byte[], byte[]> producer;
-    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+    private final RestoreProducers producers;
+    private final Checkpoints checkpoints;
+    private int replicas;
 
-    private RestoredTopic(String name, Admin admin, Producer<byte[], byte[]> producer) {
+    /** Null unless the restore is continued. */
+    private @Nullable WrittenRecords written;
+
+    RestoredTopic(ConnectionOptions connection, String name, PrintStream err) {
         this.name = name;
-        this.admin = admin;
-        this.producer = producer;
+        this.admin = connection.admin();
+        this.producers = new RestoreProducers(connection);
+        this.checkpoints = new Checkpoints(admin, name, err);
     }
 
-    static RestoredTopic create(ConnectionOptions connection, String name, int partitions) throws InterruptedException {
-        RestoredTopic topic = new RestoredTopic(name, connection.admin(), connection.producer(OF_PRODUCER));
+    void create(int partitions) throws InterruptedException {
         Map<String, String> configs = new HashMap<>(KEEPS_ALL);
         configs.putAll(ACCEPTS_ALL);
+        CreateTopicsResult created = admin.createTopics(
+                List.of(new NewTopic(name, Optional.of(partitions), Optional.empty()).configs(configs)));
         try {
-            topic.admin
-                    .createTopics(
-                            List.of(new NewTopic(name, Optional.of(partitions), Optional.empty()).configs(configs)))
-                    .all()
-                    .get();
-            return topic;
+            created.all().get();
         } catch (ExecutionException refused) {
-            topic.close();
+            String hint = refused.getCause() instanceof TopicExistsException
+                    ? " If an earlier restore into it was interrupted, add --continue."
+                    : "";
+            throw CommandFailure.failed("Nothing was restored: " + ErrorMessages.of(refused) + "." + hint, refused);
+        }
+        try {
+            replicas = created.replicationFactor(name).get();
+        } catch (ExecutionException hidden) {
+            // The user may create the topic, and not see its settings.
+        }
+    }
+
+    /** Returns the checkpoints of the interrupted restore, by partition. */
+    Map<Integer, Checkpoint> reopen(ConnectionOptions connection, int partitions) throws InterruptedException {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
+        try {
+            List<TopicPartitionInfo> existing = Objects.requireNonNull(admin.describeTopics(List.of(name))
+                            .allTopicNames()
+                            .get()
+                            .get(name))
+                    .partitions();
+            Config settings = Objects.requireNonNull(
+                    admin.describeConfigs(List.of(resource)).all().get().get(resource));
+            boolean isUnfinished = ACCEPTS_ALL.entrySet().stream().allMatch(each -> settings.entries().stream()
+                    .anyMatch(entry -> entry.name().equals(each.getKey())
+                            && each.getValue().equals(entry.value())));
+            if (!isUnfinished || existing.size() != partitions) {
+                throw CommandFailure.failed("Nothing was restored: the topic '" + name
+                        + "' is not an interrupted restore with " + partitions + " partitions.");
+            }
+            replicas = existing.get(0).replicas().size();
+        } catch (ExecutionException refused) {
             throw CommandFailure.failed("Nothing was restored: " + ErrorMessages.of(refused) + ".", refused);
         }
+        written = WrittenRecords.open(connection, name, partitions);
+        return checkpoints.read();
     }
 
-    Partition partition(int number) {
-        return new Partition(number);
+    String name() {
+        return name;
     }
 
-    /** Sends the records of one partition, and counts them. */
-    final class Partition {
-        private final int number;
-        private long records;
-        private long lastMs = -1;
-
-        private Partition(int number) {
-            this.number = number;
-        }
-
-        void send(LogRecord record) {
-            requireNoFailure();
-            Long timestamp = record.timestamp() < 0 ? null : record.timestamp();
-            producer.send(
-                    new ProducerRecord<>(
-                            name,
-                            number,
-                            timestamp,
-                            Utils.toNullableArray(record.key()),
-                            Utils.toNullableArray(record.value()),
-                            record.headers()),
-                    (written, failed) -> failure.compareAndSet(null, failed));
-            records++;
-            lastMs = record.timestamp();
-        }
-
-        long records() {
-            return records;
-        }
-
-        long lastMs() {
-            return lastMs;
-        }
+    /** 0 if the user may not know it. */
+    int replicas() {
+        return replicas;
     }
 
-    /** Returns when all records are acknowledged. */
+    RestoreProducers producers() {
+        return producers;
+    }
+
+    Checkpoints checkpoints() {
+        return checkpoints;
+    }
+
+    /** Null unless the restore is continued. */
+    WrittenRecords.@Nullable Tail writtenSince(int partition, Checkpoint checkpoint) {
+        return written == null ? null : written.from(partition, checkpoint.targetOffset());
+    }
+
+    /** Call this when all partitions are restored. */
     void finish() throws InterruptedException {
-        producer.flush();
-        requireNoFailure();
         List<AlterConfigOp> removals = ACCEPTS_ALL.keySet().stream()
                 .map(key -> new AlterConfigOp(new ConfigEntry(key, null), AlterConfigOp.OpType.DELETE))
                 .toList();
@@ -132,18 +141,15 @@ final class RestoredTopic implements AutoCloseable {
             // The user may create the topic, and not change it. The records are complete, so the limits stay as they
             // are.
         }
-    }
-
-    private void requireNoFailure() {
-        Exception failed = failure.get();
-        if (failed != null) {
-            throw failed instanceof KafkaException known ? known : new KafkaException(failed);
-        }
+        checkpoints.delete();
     }
 
     @Override
     public void close() {
-        producer.close(Duration.ZERO);
+        producers.close();
+        if (written != null) {
+            written.close();
+        }
         admin.close();
     }
 }

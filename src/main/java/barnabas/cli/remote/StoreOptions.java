@@ -1,6 +1,7 @@
 package barnabas.cli.remote;
 
 import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.Terminal;
 import barnabas.config.ConfigException;
 import barnabas.config.TieringRows;
 import barnabas.server.config.NodeConfig;
@@ -32,8 +33,9 @@ final class StoreOptions {
     private @Nullable String store;
 
     /** Lists the topics of one name, or with null the whole store. */
-    StoreCatalog read(@Nullable String topic) {
-        ObjectStore opened = location().open();
+    StoreCatalog read(@Nullable String topic, Terminal terminal) {
+        ObjectStore opened =
+                new PatientStore(location().open(), terminal.err(), pause -> Thread.sleep(pause.toMillis()));
         try {
             return topic == null ? StoreCatalog.read(opened) : StoreCatalog.read(opened, topic);
         } catch (IOException failed) {

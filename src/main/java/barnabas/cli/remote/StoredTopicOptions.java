@@ -47,7 +47,7 @@ final class StoredTopicOptions {
     }
 
     StoreCatalog.Topic read(Terminal terminal) {
-        List<StoreCatalog.Topic> found = store.read(topic).topics().stream()
+        List<StoreCatalog.Topic> found = store.read(topic, terminal).topics().stream()
                 .filter(each -> each.name().equals(topic)
                         && (topicId == null || each.id().toString().equals(topicId)))
                 .toList();

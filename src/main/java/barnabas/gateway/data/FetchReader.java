@@ -43,7 +43,8 @@ final class FetchReader {
     /**
      * The result of one read.
      *
-     * @param answerNow whether a partition has an error or another change that the client should get without waiting
+     * @param answerNow whether a partition has an error, another change that the client should get without waiting,
+     *     or records to which waiting would add nothing
      */
     record Found(List<PartitionResult> results, long bytes, boolean answerNow) {}
 
@@ -126,7 +127,8 @@ final class FetchReader {
             bytes += result.bytes();
             answerNow |= result.data().errorCode() != Errors.NONE.code()
                     || result.data().divergingEpoch().epoch() >= 0
-                    || result.data().preferredReadReplica() >= 0;
+                    || result.data().preferredReadReplica() >= 0
+                    || (result.bytes() > 0 && found.replica().isBeforeActiveSegment(fetch.offset()));
             results.add(result);
         }
         // As in Kafka, an unknown partition does not end the wait for the partitions that are here.

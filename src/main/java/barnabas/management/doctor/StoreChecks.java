@@ -4,6 +4,7 @@ import barnabas.events.Printable;
 import barnabas.management.tiering.TieringViews;
 import barnabas.management.tiering.TieringViews.BrokerTiering;
 import barnabas.management.tiering.TieringViews.TieredPartition;
+import barnabas.management.tiering.WaitingReader;
 import barnabas.tier.RemoteStatus.Conflict;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -38,6 +39,9 @@ record StoreChecks(DoctorReport findings) {
         first(brokers, BrokerTiering::damaged)
                 .forEach(each -> findings.addProblem(
                         STORE, name(each) + ": " + Printable.of(String.valueOf(each.damage())), remedy(each)));
+        first(brokers, BrokerTiering::waiting)
+                .map(WaitingReader::of)
+                .forEach(reader -> findings.addProblem(STORE, reader.finding(), reader.remedy()));
         String lagging = first(brokers, BrokerTiering::lagging)
                 .map(each -> name(each) + " by " + each.lagSegments() + " segments")
                 .collect(Collectors.joining(", "));

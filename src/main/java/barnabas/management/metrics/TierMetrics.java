@@ -2,6 +2,7 @@ package barnabas.management.metrics;
 
 import barnabas.broker.ReplicaDirectory;
 import barnabas.partition.Replica;
+import barnabas.tier.ReaderWait;
 import barnabas.tier.RemoteStatus;
 import barnabas.tier.StoreHealth;
 import barnabas.tier.StoreTraffic;
@@ -78,5 +79,15 @@ record TierMetrics(ReplicaDirectory replicas, Supplier<StoreHealth> store) {
                 "Partitions that lack an object in the store, or in which a reader has found a damaged one.",
                 led.stream().filter(each -> each.damage() != null).count(),
                 labels);
+        for (ReaderWait.Cause cause : ReaderWait.Cause.values()) {
+            families.gauge(
+                    "barnabas_remote_waiting_partitions",
+                    "Partitions in which a reader has waited for 5 s or more: for the store, the link to it, or the cache.",
+                    led.stream()
+                            .map(RemoteStatus::readerWait)
+                            .filter(wait -> wait != null && wait.cause() == cause)
+                            .count(),
+                    Labels.of(TOPIC, topic, "cause", cause.label()));
+        }
     }
 }

@@ -79,6 +79,12 @@ record TieringResponder(BrokerId self, ReplicaDirectory replicas, Supplier<Store
                 led.stream()
                         .filter(each -> each.damage() != null)
                         .limit(NAMED_MAX)
+                        .toList(),
+                led.stream()
+                        .filter(each -> each.readerWaitsFor() != null)
+                        .sorted(Comparator.comparingLong(TieredPartition::readerWaitMs)
+                                .reversed())
+                        .limit(NAMED_MAX)
                         .toList()));
     }
 

@@ -1,8 +1,10 @@
 package barnabas.management.tiering;
 
 import barnabas.model.TopicPartition;
+import barnabas.tier.ReaderWait;
 import barnabas.tier.RemoteStatus;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The responses on tiered storage. Renaming a component renames a JSON field, and breaks clients. */
@@ -13,8 +15,8 @@ public final class TieringViews {
     public record Tiering(List<BrokerTiering> brokers, List<Integer> silent) {}
 
     /**
-     * A broker's store, and sums over the tiered {@code partitions} that it leads. {@code lagging}, {@code damaged} and
-     * {@code unknownTopics} have only their first few items. {@link barnabas.tier.StoreHealth} explains the rest.
+     * A broker's store, and sums over the tiered {@code partitions} that it leads. {@code lagging}, {@code damaged},
+     * {@code waiting} and {@code unknownTopics} have only their first few items. {@link barnabas.tier.StoreHealth} explains the rest.
      */
     public record BrokerTiering(
             int broker,
@@ -26,10 +28,16 @@ public final class TieringViews {
             long remoteBytes,
             long lagBytes,
             List<TieredPartition> lagging,
-            List<TieredPartition> damaged) {}
+            List<TieredPartition> damaged,
+            List<TieredPartition> waiting) {
+        /** Brokers of release 0.2.0 do not report waiting readers. */
+        public BrokerTiering {
+            waiting = Objects.requireNonNullElse(waiting, List.of());
+        }
+    }
 
     /** A partition whose leader has not reported is missing. The next page begins after {@code next}. */
-    record TieredTopic(
+    public record TieredTopic(
             boolean tiered, List<TieredPartition> partitions, @Nullable Integer next, List<Integer> silent) {}
 
     /** See {@link RemoteStatus}. */
@@ -44,8 +52,11 @@ public final class TieringViews {
             long lagBytes,
             boolean lags,
             @Nullable String damage,
-            @Nullable String conflict) {
+            @Nullable String conflict,
+            long readerWaitMs,
+            @Nullable String readerWaitsFor) {
         static TieredPartition of(TopicPartition partition, RemoteStatus status) {
+            ReaderWait wait = status.readerWait();
             return new TieredPartition(
                     partition.topic(),
                     partition.partition(),
@@ -57,7 +68,9 @@ public final class TieringViews {
                     status.lagBytes(),
                     status.lags(),
                     status.damage(),
-                    status.conflict() == null ? null : status.conflict().label());
+                    status.conflict() == null ? null : status.conflict().label(),
+                    wait == null ? 0 : wait.length().toMillis(),
+                    wait == null ? null : wait.cause().label());
         }
     }
 }

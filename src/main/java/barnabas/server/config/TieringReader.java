@@ -9,6 +9,8 @@ import barnabas.tls.UnusableFile;
 import com.typesafe.config.Config;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.TrustManager;
@@ -25,6 +27,9 @@ record TieringReader(Config node) {
     /** Servers and proxies would drop the parts of a prefix that are empty or only dots. */
     private static final Pattern BUCKET =
             Pattern.compile(StoreLocation.Bucket.SCHEME + "(\\w[\\w.-]+\\w)((?:/\\w[\\w.=-]*)*)/?");
+
+    private static final Map<String, String> ALGORITHMS =
+            Map.of("sse-s3", "AES256", "sse-kms", "aws:kms", "dsse-kms", "aws:kms:dsse");
 
     NodeConfig.Tiering read() {
         long cache = TieringRows.CACHE_BYTES.read(node);
@@ -55,17 +60,41 @@ record TieringReader(Config node) {
         return new StoreLocation.Bucket(
                 parts.group(1),
                 (parts.group(2) + "/").substring(1),
-                endpoint(),
+                url(TieringRows.S3_ENDPOINT),
                 TieringRows.S3_REGION.read(node),
                 TieringRows.S3_PATH_STYLE.read(node),
                 authorities(),
-                TieringRows.S3_CREDENTIALS.read(node).equalsIgnoreCase("aws")
-                        ? null
-                        : new StoreLocation.AccessKeys(key(TieringRows.S3_ACCESS_KEY), key(TieringRows.S3_SECRET_KEY)));
+                TieringRows.S3_CREDENTIALS.read(node).equalsIgnoreCase("aws") ? null : keys(),
+                proxy(),
+                encryption());
     }
 
-    private @Nullable URI endpoint() {
-        String text = TieringRows.S3_ENDPOINT.read(node).strip();
+    private StoreLocation.AccessKeys keys() {
+        String token = TieringRows.S3_SESSION_TOKEN.read(node).strip();
+        return new StoreLocation.AccessKeys(
+                key(TieringRows.S3_ACCESS_KEY),
+                key(TieringRows.S3_SECRET_KEY),
+                token.isEmpty() ? null : new Secret(token));
+    }
+
+    /** The SDK refuses a proxy with a path, even if that is only a slash. */
+    private @Nullable URI proxy() {
+        URI url = url(TieringRows.S3_PROXY);
+        return url == null ? null : URI.create(url.getScheme() + "://" + url.getRawAuthority());
+    }
+
+    private StoreLocation.@Nullable Encryption encryption() {
+        String kind = TieringRows.S3_ENCRYPTION.read(node).toLowerCase(Locale.ROOT);
+        String key = TieringRows.S3_KMS_KEY.read(node).strip();
+        if (!key.isEmpty() && !kind.endsWith("kms")) {
+            throw TieringRows.S3_KMS_KEY.invalidValue(node, "it needs tiering.s3.encryption = sse-kms or dsse-kms");
+        }
+        String algorithm = ALGORITHMS.get(kind);
+        return algorithm == null ? null : new StoreLocation.Encryption(algorithm, key.isEmpty() ? null : key);
+    }
+
+    private @Nullable URI url(Setting<String> setting) {
+        String text = setting.read(node).strip();
         if (text.isEmpty()) {
             return null;
         }
@@ -77,7 +106,7 @@ record TieringReader(Config node) {
         } catch (IllegalArgumentException noUrl) {
             // The exception below reports this, without the text, which may have a password.
         }
-        throw TieringRows.S3_ENDPOINT.invalidValue(node, "it must be a URL such as https://HOST:PORT");
+        throw setting.invalidValue(node, "it must be a URL such as https://HOST:PORT");
     }
 
     private @Nullable TrustManager authorities() {

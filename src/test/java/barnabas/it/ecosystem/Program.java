@@ -131,6 +131,11 @@ public final class Program implements AutoCloseable {
         return process.isAlive();
     }
 
+    /** Sends SIGKILL, and waits for the end. */
+    public void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
     /** Sends SIGTERM, and SIGKILL if that does not end the process. */
     @Override
     public void close() throws InterruptedException {

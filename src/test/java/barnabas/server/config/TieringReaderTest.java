@@ -32,7 +32,7 @@ class TieringReaderTest {
 
     @Test
     void onlyASettingChoosesTheChainOfCredentials() {
-        assertThat(read("").keys()).isEqualTo(new StoreLocation.AccessKeys(new Secret("id"), new Secret("hush")));
+        assertThat(read("").keys()).isEqualTo(new StoreLocation.AccessKeys(new Secret("id"), new Secret("hush"), null));
         assertThat(read("s3.credentials = aws").keys()).isNull();
     }
 
@@ -44,6 +44,9 @@ class TieringReaderTest {
         "store, s3://records/a/../b, s3://BUCKET/PREFIX",
         "s3.endpoint, s3.test:9000, https://HOST:PORT",
         "s3.endpoint, https://id:hush@s3.test, https://HOST:PORT",
+        "s3.proxy, http://id:hush@proxy.test, https://HOST:PORT",
+        "s3.encryption, AES256, sse-s3",
+        "s3.kms-key, key-1, needs tiering.s3.encryption",
         "s3.region, EU (Ireland), such as eu-west-1",
         "s3.ca, /no/such/ca.pem, /no/such/ca.pem",
         "s3.secret-key, '', BARNABAS_TIERING_S3_SECRET_KEY"
@@ -52,6 +55,16 @@ class TieringReaderTest {
         assertThatThrownBy(() -> read(name + " = \"" + value + "\""))
                 .hasMessageContainingAll("tiering." + name, advice)
                 .hasMessageNotContaining("hush");
+    }
+
+    @Test
+    void theEncryptionTheProxyAndTheTokenReachTheBucket() {
+        StoreLocation.Bucket bucket = read(
+                "s3 { encryption = sse-kms, kms-key = key-1, proxy = \"http://proxy.test:3128/\", session-token = t }");
+
+        assertThat(bucket.encryption()).isEqualTo(new StoreLocation.Encryption("aws:kms", "key-1"));
+        assertThat(bucket.proxy()).hasToString("http://proxy.test:3128");
+        assertThat(bucket.keys().sessionToken()).isEqualTo(new Secret("t"));
     }
 
     @Test

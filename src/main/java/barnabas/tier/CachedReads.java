@@ -6,12 +6,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a partition's records from what is loaded of the store (rules U10 to U14). No method blocks: what is missing
  * begins to load, and the method throws a {@link NotLoadedException}. It never skips damage or a gap. Thread-safe.
  */
-public final class RemoteReads {
+public final class CachedReads {
 
     /**
      * What a fetch may get.
@@ -32,12 +34,13 @@ public final class RemoteReads {
 
     private final TieredStorage shared;
     private final RemoteReader reader;
-    private final RemoteList list;
+    private final ListingCache list;
     private final Runnable wake;
     private final ReadAhead readAhead;
     private final KnownDamage knownDamage;
+    private final ReaderWaits waits = new ReaderWaits(System::nanoTime);
 
-    RemoteReads(TieredStorage shared, RemoteReader reader, RemoteList list, KnownDamage knownDamage, Runnable wake) {
+    CachedReads(TieredStorage shared, RemoteReader reader, ListingCache list, KnownDamage knownDamage, Runnable wake) {
         this.shared = shared;
         this.reader = reader;
         this.list = list;
@@ -62,18 +65,50 @@ public final class RemoteReads {
         Footer footer = footer(segment, offset);
         Footer.Block block = footer.blockAt(offset);
         Selection chosen = new Selection(offset, limits);
-        block(segment, block, offset).forEach(offset, chosen::add);
-        // The console and dead letters seldom read on.
-        if (chosen.nextOffset >= block.endOffset() || !limits.forClients()) {
-            release(segment, block);
+        LoadCache.Key key = key(segment, block);
+        Footer.Block piece =
+                shared.blocks().has(key) ? null : shared.unfinishedBlocks().pieceAt(key, offset);
+        if (piece == null) {
+            readBlock(segment, block, chosen);
+        } else {
+            readPiece(segment, piece, chosen);
         }
-        if (chosen.nextOffset >= block.endOffset() && limits.forClients()) {
-            readAhead.after(block, log(), list.offsets().localStart());
+        if (chosen.nextOffset >= block.endOffset()) {
+            shared.unfinishedBlocks().remove(key);
         }
         List<AbortedTransaction> aborted = footer.aborted().stream()
                 .filter(each -> each.lastOffset() >= offset && each.firstOffset() < chosen.nextOffset)
                 .toList();
         return new Batches(chosen.copy(), aborted, chosen.nextOffset);
+    }
+
+    private void readBlock(RemoteSegment segment, Footer.Block block, Selection chosen)
+            throws NotLoadedException, RemoteDamageException {
+        LoadedBlock loaded = block(segment, block, chosen.nextOffset);
+        loaded.forEach(chosen.nextOffset, chosen::add);
+        if (chosen.isDoneWith(block)) {
+            release(segment, block);
+        }
+        if (chosen.nextOffset < block.endOffset()) {
+            shared.unfinishedBlocks().add(key(segment, block), block, loaded); // it may have been loaded ahead
+        } else if (chosen.limits.forClients()) {
+            readAhead.after(block, log(), list.offsets().localStart());
+        }
+    }
+
+    /** The block has had to give way before its reader was done. So the reader is slow, and needs no read-ahead. */
+    private void readPiece(RemoteSegment segment, Footer.Block piece, Selection chosen)
+            throws NotLoadedException, RemoteDamageException {
+        batches(shared.pieces(), segment, piece, chosen.nextOffset, () -> new LoadedBlock(reader.block(segment, piece)))
+                .forEach(chosen.nextOffset, chosen::add);
+        if (chosen.isDoneWith(piece)) {
+            shared.pieces().release(key(segment, piece));
+        }
+    }
+
+    /** Null unless a reader has waited long (rule U36). */
+    @Nullable ReaderWait longestWait() {
+        return waits.longest();
     }
 
     /** Collects the batches of one response. */
@@ -102,6 +137,11 @@ public final class RemoteReads {
             return true;
         }
 
+        /** The console and dead letters seldom read on. */
+        boolean isDoneWith(Footer.Block block) {
+            return nextOffset >= block.endOffset() || !limits.forClients();
+        }
+
         ByteBuffer copy() {
             ByteBuffer all = ByteBuffer.allocate(bytes);
             batches.forEach(all::put);
@@ -122,7 +162,12 @@ public final class RemoteReads {
     }
 
     RemoteSegment segmentAt(long offset) throws NotLoadedException, RemoteDamageException {
-        RemoteLog log = log();
+        RemoteLog log;
+        try {
+            log = log();
+        } catch (NotLoadedException later) {
+            throw noted(later, offset);
+        }
         RemoteSegment segment = log.at(offset);
         if (segment == null) {
             RemoteLog.Gap gap = log.gaps(
@@ -140,6 +185,8 @@ public final class RemoteReads {
                     .get(key, RemoteReader.decodedFooterBytes(segment), () -> reader.footer(segment), wake);
             shared.footers().release(key);
             return footer;
+        } catch (NotLoadedException later) {
+            throw noted(later, forOffset);
         } catch (RemoteDamageException damage) {
             throw reported(damage, forOffset);
         }
@@ -147,13 +194,35 @@ public final class RemoteReads {
 
     LoadedBlock block(RemoteSegment segment, Footer.Block block, long forOffset)
             throws NotLoadedException, RemoteDamageException {
-        try {
-            return shared.blocks()
-                    .get(key(segment, block), block.bytes(), () -> new LoadedBlock(reader.block(segment, block)), wake);
+        return batches(shared.blocks(), segment, block, forOffset, () -> {
+            LoadedBlock loaded = new LoadedBlock(reader.block(segment, block));
+            // Its turn in the cache can be over before a slow reader comes back.
+            shared.unfinishedBlocks().add(key(segment, block), block, loaded);
+            return loaded;
+        });
+    }
 
+    private LoadedBlock batches(
+            LoadCache<LoadedBlock> cache,
+            RemoteSegment segment,
+            Footer.Block range,
+            long forOffset,
+            Callable<LoadedBlock> load)
+            throws NotLoadedException, RemoteDamageException {
+        try {
+            LoadedBlock loaded = cache.get(key(segment, range), range.bytes(), load, wake);
+            waits.onAnswered(forOffset);
+            return loaded;
+        } catch (NotLoadedException later) {
+            throw noted(later, forOffset);
         } catch (RemoteDamageException damage) {
-            throw reported(damage, Math.max(forOffset, block.firstOffset()));
+            throw reported(damage, Math.max(forOffset, range.firstOffset()));
         }
+    }
+
+    private NotLoadedException noted(NotLoadedException later, long offset) {
+        waits.onNotLoaded(offset, later.waitsFor());
+        return later;
     }
 
     void release(RemoteSegment segment, Footer.Block block) {
@@ -166,6 +235,7 @@ public final class RemoteReads {
 
     /** Lists again, because another object may have these offsets, or an operator may have brought this one back. */
     private RemoteDamageException reported(RemoteDamageException damage, long offset) throws NotLoadedException {
+        waits.onAnswered(offset);
         if (offset < list.offsets().logStart()) {
             throw new NotLoadedException(); // it was deleted meanwhile, which the next read finds out
         }

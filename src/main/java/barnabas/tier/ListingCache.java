@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a leader knows of its partition's segments in the store (rule U3). Thread-safe. */
-final class RemoteList {
+final class ListingCache {
     private static final Duration LISTED_EVERY = Duration.ofDays(1);
 
     /** A reader that misses a segment lists again, but not more often than this. */
@@ -81,7 +81,7 @@ final class RemoteList {
 
     private volatile LogOffsets offsets;
 
-    RemoteList(RemoteReader reader, LeaderEpochs epochs, LogOffsets offsets) {
+    ListingCache(RemoteReader reader, LeaderEpochs epochs, LogOffsets offsets) {
         this.reader = reader;
         this.epochs = epochs;
         this.collisions = new Collisions(new SegmentComparison(reader), epochs);

@@ -7,32 +7,40 @@ import barnabas.model.LeaderEpochs;
 import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import barnabas.store.ObjectStore;
+import barnabas.store.StoreException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Uploads and deletes the segments of a partition. Each method blocks. Used by one thread at a time. */
-final class RemoteUpkeep {
-    /** An upload of a former leader can arrive after the objects around it were deleted. */
-    private static final Duration DELETES_AGAIN_AFTER = Duration.ofDays(1);
-
+/** Uploads the segments of a partition, and confirms their copies. Used by one thread at a time, which it blocks. */
+final class SegmentUploader {
     private final TieredStorage shared;
     private final ObjectStore store;
     private final StoreKeys keys;
     private final PartitionId partition;
-    private final RemoteReader reader;
-    private final RemoteList list;
+    private final ListingCache list;
     private final CopyCheck copies;
     private final LeaderEpochs epochs;
-    private long deletedBelow;
-    private long deletedNanos;
+    private final SegmentDeleter deleter;
 
-    RemoteUpkeep(TieredStorage shared, RemoteReader reader, RemoteList list, CopyCheck copies, LeaderEpochs epochs) {
+    /** When the first of the uploads failed that have failed in a row. Null after a success. */
+    private volatile @Nullable Long failingSinceNanos;
+
+    SegmentUploader(
+            TieredStorage shared,
+            RemoteReader reader,
+            ListingCache list,
+            CopyCheck copies,
+            LeaderEpochs epochs,
+            SegmentDeleter deleter) {
+        this.deleter = deleter;
         this.shared = shared;
         this.store = reader.store();
         this.keys = reader.keys();
         this.partition = reader.partition();
-        this.reader = reader;
         this.list = list;
         this.copies = copies;
         this.epochs = epochs;
@@ -49,11 +57,13 @@ final class RemoteUpkeep {
 
     /** Rule U7. */
     private long uploadNext(LogView log, long lastStableOffset) throws IOException {
-        RemoteList.Known listed = list.current();
+        ListingCache.Known listed = list.current();
         LogOffsets offsets = list.offsets();
         if (!listed.hasStart()) {
             // Also without a segment, because a restore learns the number of partitions from their folders.
-            store.put(keys.start(partition, new Position(epochs.own(), offsets.logStart())), ObjectStore.Content.EMPTY);
+            Position start = new Position(epochs.own(), offsets.logStart());
+            store.put(keys.start(partition, start), ObjectStore.Content.EMPTY);
+            deleter.onStartWritten(start);
             list.startWritten();
         }
         long from = listed.log().nextUpload(Math.max(offsets.localStart(), log.startOffset()));
@@ -61,6 +71,7 @@ final class RemoteUpkeep {
         if (source == null || source.endOffset() > lastStableOffset) {
             return from;
         }
+        shared.store().probeIfWritesFail(keys.broker(shared.broker().id()));
         Upload upload = Upload.prepare(
                 partition,
                 log,
@@ -69,10 +80,27 @@ final class RemoteUpkeep {
                 listed.generation(),
                 shared.sizes(),
                 shared.broker().clock().millis());
-        store.put(keys.folder(partition) + upload.segment().name(), upload);
+        deleter.onUpload(upload.segment());
+        put(upload);
         copies.uploaded(upload.segment());
         list.uploaded(listed, upload.segment());
         return upload.segment().endOffset();
+    }
+
+    private void put(Upload upload) throws IOException {
+        try {
+            store.put(keys.folder(partition) + upload.segment().name(), upload);
+            failingSinceNanos = null;
+        } catch (StoreException failed) {
+            failingSinceNanos = Objects.requireNonNullElse(failingSinceNanos, System.nanoTime());
+            throw failed;
+        }
+    }
+
+    /** The store may refuse only this partition's objects, and then has no outage. Does not block. */
+    Duration pauseAfterFailure() {
+        Long since = failingSinceNanos;
+        return WatchedStore.pauseAfter(since == null ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - since));
     }
 
     /**
@@ -94,33 +122,5 @@ final class RemoteUpkeep {
             confirmed = segment.endOffset();
         }
         return confirmed;
-    }
-
-    /** Rule U16: the start is written BEFORE objects are deleted, so that a restore does not take them for lost. */
-    long deleteBelow(long logStart) throws IOException {
-        if (logStart <= deletedBelow && System.nanoTime() - deletedNanos < DELETES_AGAIN_AFTER.toNanos()) {
-            return logStart;
-        }
-        PartitionListing listing = reader.listFolder();
-        Position own = new Position(epochs.own(), logStart);
-        Position noted =
-                listing.starts().isEmpty() ? Position.START : listing.starts().last();
-        // A topic that was never tiered can have remote.log.delete.on.disable too, and gets no folder for that.
-        boolean isInStore = !listing.starts().isEmpty() || !listing.segments().isEmpty();
-        if (isInStore && noted.compareTo(own) < 0 && noted.endOffset() != logStart) {
-            store.put(keys.start(partition, own), ObjectStore.Content.EMPTY);
-            noted = own;
-        }
-        for (RemoteSegment segment : listing.segments()) {
-            if (segment.endOffset() <= logStart) {
-                store.delete(keys.folder(partition) + segment.name());
-            }
-        }
-        for (Position start : listing.starts().headSet(noted)) {
-            store.delete(keys.start(partition, start));
-        }
-        deletedBelow = logStart;
-        deletedNanos = System.nanoTime();
-        return logStart;
     }
 }

@@ -1,0 +1,167 @@
+package barnabas.cli.remote;
+
+import barnabas.cli.common.CommandFailure;
+import barnabas.records.LogRecord;
+import barnabas.tier.StoredHistory;
+import barnabas.tier.StoredHistory.Loss;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies one partition from a checkpoint on. It first passes over the records that an interrupted restore has written
+ * since that checkpoint, and compares each (rule U38). Each method blocks.
+ */
+final class PartitionRestore implements StoredHistory.Visitor {
+    private static final Duration CHECKPOINT_EVERY = Duration.ofSeconds(5);
+
+    /** About what a record takes beside its key, value and headers. */
+    private static final int RECORD_OVERHEAD_BYTES = 16;
+
+    private final RestoredTopic target;
+    private final StoredHistory history;
+    private final Checkpoint begin;
+    private final JobProgress progress;
+    private final WrittenRecords.@Nullable Tail written;
+    private final List<Loss> losses = new ArrayList<>();
+    private final AtomicLong targetOffset;
+    private long sourceOffset;
+    private long records;
+    private long lastMs;
+    private long checkpointDueNanos = System.nanoTime() + CHECKPOINT_EVERY.toNanos();
+
+    PartitionRestore(RestoredTopic target, StoredHistory history, Checkpoint begin, JobProgress progress) {
+        this.target = target;
+        this.history = history;
+        this.begin = begin;
+        this.progress = progress;
+        this.written = target.writtenSince(history.partition(), begin);
+        this.targetOffset = new AtomicLong(begin.targetOffset());
+        this.sourceOffset = begin.sourceOffset();
+        this.records = begin.records();
+        this.lastMs = begin.lastMs();
+        begin.lost().forEach(range -> losses.add(range.asLoss()));
+    }
+
+    /** Returns when all records are acknowledged. */
+    void run() throws IOException {
+        if (sourceOffset < history.logStart()) {
+            onLoss(new Loss(
+                    sourceOffset,
+                    history.logStart(),
+                    "offsets " + sourceOffset + "-" + (history.logStart() - 1)
+                            + " were deleted from the store while the restore was interrupted"));
+        }
+        history.forEachCommitted(sourceOffset, this);
+        if (written != null && !written.isUsedUp()) {
+            throw differs("has more records than the store");
+        }
+        sourceOffset = Math.max(sourceOffset, history.endOffset());
+        if (sourceOffset > begin.sourceOffset()) {
+            saveCheckpoint();
+        }
+    }
+
+    @Override
+    public void onCompression(CompressionType compression) {
+        target.producers().compressWith(compression);
+    }
+
+    @Override
+    public void onRecord(LogRecord record) {
+        byte[] key = Utils.toNullableArray(record.key());
+        byte[] value = Utils.toNullableArray(record.value());
+        Long timestamp = record.timestamp() < 0 ? null : record.timestamp();
+        ConsumerRecord<byte[], byte[]> copy = written == null ? null : written.next();
+        if (copy == null) {
+            target.producers()
+                    .send(
+                            new ProducerRecord<>(
+                                    target.name(), history.partition(), timestamp, key, value, record.headers()),
+                            sizeOf(key, value, record.headers()),
+                            offset -> targetOffset.accumulateAndGet(offset + 1, Math::max));
+        } else if (Arrays.equals(copy.key(), key)
+                && Arrays.equals(copy.value(), value)
+                && (timestamp == null || timestamp == copy.timestamp())) {
+            targetOffset.set(copy.offset() + 1);
+        } else {
+            throw differs("has another record at offset " + copy.offset() + " than the store at " + record.offset());
+        }
+        sourceOffset = record.offset() + 1;
+        records++;
+        lastMs = record.timestamp();
+    }
+
+    private static long sizeOf(byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+        long bytes = RECORD_OVERHEAD_BYTES + lengthOf(key) + lengthOf(value);
+        for (Header header : headers) {
+            bytes += header.key().length() + lengthOf(header.value());
+        }
+        return bytes;
+    }
+
+    private static long lengthOf(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
+    /** A continued restore may be able to read these offsets, and must not expect their records in the new topic. */
+    @Override
+    public void onLoss(Loss loss) {
+        losses.add(loss);
+        sourceOffset = Math.max(sourceOffset, loss.to());
+        if (written == null || written.isUsedUp()) {
+            saveCheckpoint();
+        }
+    }
+
+    @Override
+    public void onProgress(long bytes) {
+        progress.add(bytes);
+        if (System.nanoTime() - checkpointDueNanos >= 0 && (written == null || written.isUsedUp())) {
+            saveCheckpoint();
+        }
+    }
+
+    private void saveCheckpoint() {
+        target.producers().flush();
+        target.checkpoints()
+                .save(
+                        history.partition(),
+                        new Checkpoint(
+                                begin.source(),
+                                begin.history(),
+                                sourceOffset,
+                                targetOffset.get(),
+                                records,
+                                lastMs,
+                                Checkpoint.rangesOf(losses)));
+        checkpointDueNanos = System.nanoTime() + CHECKPOINT_EVERY.toNanos();
+    }
+
+    private CommandFailure differs(String how) {
+        return CommandFailure.failed("The restore cannot be continued, because " + target.name() + "-"
+                + history.partition() + " " + how + ". If an object cannot be read now, try again later. Otherwise,"
+                + " delete the topic and restore again.");
+    }
+
+    long records() {
+        return records;
+    }
+
+    long lastMs() {
+        return lastMs;
+    }
+
+    List<Loss> losses() {
+        return losses;
+    }
+}
