@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -237,7 +238,9 @@ final class Tiering {
     }
 
     /** The store reports its own failures, once for all partitions. */
-    private void onFailed(RemotePartition leading, Throwable cause) {
+    private void onFailed(RemotePartition leading, Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof StoreException) {
             mailbox.startTimer(RaftCommand.Tick.STORE, leading.upkeepPause());
             return;

@@ -28,16 +28,16 @@ final class WatchedRequest implements ExecutableHttpRequest {
     }
 
     private final ExecutableHttpRequest request;
-    private final StallTimeout timeouts;
+    private final StallTimeout timeoutOfKind;
     private final Duration timeout;
     private volatile long progressNanos;
     private volatile boolean hasStalled;
     private boolean isWaiting;
     private boolean hasTimer;
 
-    WatchedRequest(SdkHttpClient http, HttpExecuteRequest original, StallTimeout timeouts) {
-        this.timeouts = timeouts;
-        this.timeout = timeouts.current();
+    WatchedRequest(SdkHttpClient http, HttpExecuteRequest original, StallTimeout timeoutOfKind) {
+        this.timeoutOfKind = timeoutOfKind;
+        this.timeout = timeoutOfKind.current();
         HttpExecuteRequest.Builder watched = HttpExecuteRequest.builder().request(original.httpRequest());
         original.metricCollector().ifPresent(watched::metricCollector);
         original.contentStreamProvider()
@@ -126,7 +126,7 @@ final class WatchedRequest implements ExecutableHttpRequest {
             checkAfter(leftNanos);
         } else if (isWaiting) {
             hasStalled = true;
-            timeouts.onExceeded(timeout);
+            timeoutOfKind.onExceeded(timeout);
             // Closing a connection can block, and all timers of the process share this thread.
             Thread closer = new Thread(request::abort, "barnabas-store-abort");
             closer.setDaemon(true);

@@ -99,7 +99,12 @@ public final class CachedReads {
     /** The block has had to give way before its reader was done. So the reader is slow, and needs no read-ahead. */
     private void readPiece(RemoteSegment segment, Footer.Block piece, Selection chosen)
             throws NotLoadedException, RemoteDamageException {
-        batches(shared.pieces(), segment, piece, chosen.nextOffset, () -> new LoadedBlock(reader.block(segment, piece)))
+        fromCache(
+                        shared.pieces(),
+                        segment,
+                        piece,
+                        chosen.nextOffset,
+                        () -> new LoadedBlock(reader.block(segment, piece)))
                 .forEach(chosen.nextOffset, chosen::add);
         if (chosen.isDoneWith(piece)) {
             shared.pieces().release(key(segment, piece));
@@ -166,7 +171,7 @@ public final class CachedReads {
         try {
             log = log();
         } catch (NotLoadedException later) {
-            throw noted(later, offset);
+            throw reportedAsWait(later, offset);
         }
         RemoteSegment segment = log.at(offset);
         if (segment == null) {
@@ -186,7 +191,7 @@ public final class CachedReads {
             shared.footers().release(key);
             return footer;
         } catch (NotLoadedException later) {
-            throw noted(later, forOffset);
+            throw reportedAsWait(later, forOffset);
         } catch (RemoteDamageException damage) {
             throw reported(damage, forOffset);
         }
@@ -194,7 +199,7 @@ public final class CachedReads {
 
     LoadedBlock block(RemoteSegment segment, Footer.Block block, long forOffset)
             throws NotLoadedException, RemoteDamageException {
-        return batches(shared.blocks(), segment, block, forOffset, () -> {
+        return fromCache(shared.blocks(), segment, block, forOffset, () -> {
             LoadedBlock loaded = new LoadedBlock(reader.block(segment, block));
             // Its turn in the cache can be over before a slow reader comes back.
             shared.unfinishedBlocks().add(key(segment, block), block, loaded);
@@ -202,7 +207,7 @@ public final class CachedReads {
         });
     }
 
-    private LoadedBlock batches(
+    private LoadedBlock fromCache(
             LoadCache<LoadedBlock> cache,
             RemoteSegment segment,
             Footer.Block range,
@@ -214,13 +219,13 @@ public final class CachedReads {
             waits.onAnswered(forOffset);
             return loaded;
         } catch (NotLoadedException later) {
-            throw noted(later, forOffset);
+            throw reportedAsWait(later, forOffset);
         } catch (RemoteDamageException damage) {
             throw reported(damage, Math.max(forOffset, range.firstOffset()));
         }
     }
 
-    private NotLoadedException noted(NotLoadedException later, long offset) {
+    private NotLoadedException reportedAsWait(NotLoadedException later, long offset) {
         waits.onNotLoaded(offset, later.waitsFor());
         return later;
     }

@@ -36,7 +36,7 @@ public final class RemotePartition {
     private final CopyCheck copyCheck;
     private final SegmentUploader uploader;
     private final SegmentDeleter deleter;
-    private final EmptySegments emptySegments;
+    private final MarkerSegments markerSegments;
     private final CachedReads reads;
     private final KnownDamage damage;
     private volatile boolean ended;
@@ -51,7 +51,7 @@ public final class RemotePartition {
         this.copyCheck = new CopyCheck(shared, reader, list, epochs, generations, wake);
         this.deleter = new SegmentDeleter(reader, epochs.own());
         this.uploader = new SegmentUploader(shared, reader, list, copyCheck, epochs, deleter);
-        this.emptySegments = new EmptySegments(reader, shared.upkeep());
+        this.markerSegments = new MarkerSegments(reader, shared.upkeep());
         this.damage = new KnownDamage(reader, list, copyCheck);
         this.reads = new CachedReads(shared, reader, list, damage, wake);
     }
@@ -139,7 +139,8 @@ public final class RemotePartition {
     public long startDue(RemoteLog.Retention kept, LogOffsets offsets, long localBytes, long localDue)
             throws NotLoadedException {
         RemoteLog log = reads.log();
-        return log.startDue(kept, offsets, localBytes, localDue, segment -> emptySegments.isKnownEmpty(segment, log));
+        return log.startDue(
+                kept, offsets, localBytes, localDue, segment -> markerSegments.isKnownToHaveOnlyMarkers(segment, log));
     }
 
     /** How long the partition waits after its upkeep has failed. */

@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the segments of a partition that lie below its log start (rule U16). It remembers the folder, because a
@@ -33,6 +34,10 @@ final class SegmentDeleter {
             new TreeSet<>(Comparator.comparingLong(RemoteSegment::endOffset).thenComparing(RemoteSegment::name));
 
     private final NavigableSet<Position> starts = new TreeSet<>();
+
+    /** The next turn begins behind it, so that objects that always fail do not use up each turn. Null after the last. */
+    private @Nullable RemoteSegment lastTried;
+
     private boolean hasListed;
     private long listedNanos;
 
@@ -60,7 +65,8 @@ final class SegmentDeleter {
         writeStart(logStart);
         Deletions deletions = new Deletions(reader.store());
         int deleted = 0;
-        for (Iterator<RemoteSegment> all = segments.iterator(); all.hasNext(); ) {
+        NavigableSet<RemoteSegment> untried = lastTried == null ? segments : segments.tailSet(lastTried, false);
+        for (Iterator<RemoteSegment> all = untried.iterator(); all.hasNext(); ) {
             RemoteSegment segment = all.next();
             if (segment.endOffset() > logStart) {
                 break;
@@ -68,11 +74,13 @@ final class SegmentDeleter {
             if (deleted == SEGMENTS_PER_TURN) {
                 return true;
             }
+            lastTried = segment;
             if (deletions.tryDelete(keys.folder(partition) + segment.name())) {
                 all.remove();
                 deleted++;
             }
         }
+        lastTried = null;
         for (Position older : starts.isEmpty() ? List.<Position>of() : List.copyOf(starts.headSet(starts.last()))) {
             if (deletions.tryDelete(keys.start(partition, older))) {
                 starts.remove(older);

@@ -34,6 +34,8 @@ final class WatchedStore implements ObjectStore {
     /** So an outage stays among the recent events. */
     private static final Duration REPORTED_EVERY = Duration.ofMinutes(10);
 
+    private static final Duration UNPROBED_EVERY = Duration.ofMinutes(2);
+
     private static final Logger LOG = LoggerFactory.getLogger(WatchedStore.class);
 
     private final ObjectStore store;
@@ -91,7 +93,7 @@ final class WatchedStore implements ObjectStore {
                 checkAfter(leftNanos);
             } else if (!hasEnded) {
                 outage.failed(new StoreException(
-                        "the store " + store + " cannot be " + outage.done + ": it has not answered for "
+                        "the store " + store + " cannot be " + outage.action + ": it has not answered for "
                                 + hangsAfter.toSeconds() + " s",
                         null));
             }
@@ -105,16 +107,18 @@ final class WatchedStore implements ObjectStore {
 
     /** The failures of one kind of request since its last success. */
     private final class Outage {
-        private final String done;
+        /** Completes "the store cannot be". */
+        private final String action;
 
         /** Null while such requests succeed. */
         private volatile @Nullable Failure latest;
 
         private long sinceNanos;
         private long reportedNanos;
+        private long unprobedNanos = System.nanoTime();
 
-        Outage(String done) {
-            this.done = done;
+        Outage(String action) {
+            this.action = action;
         }
 
         <T, E extends IOException> T watch(Request<T, E> request) throws E {
@@ -157,10 +161,18 @@ final class WatchedStore implements ObjectStore {
                 events.emit(Event.of(
                                 EventKind.STORE_AVAILABLE,
                                 clock.millis(),
-                                "the store " + store + " can be " + done + " again")
+                                "the store " + store + " can be " + action + " again")
                         .took(lastedMs()));
                 latest = null;
             }
+        }
+
+        /** A store may refuse only the probe, such as one that never overwrites an object. */
+        synchronized boolean isDueWithoutProbe() {
+            long now = System.nanoTime();
+            boolean isDue = Math.min(now - sinceNanos, now - unprobedNanos) >= UNPROBED_EVERY.toNanos();
+            unprobedNanos = isDue ? now : unprobedNanos;
+            return isDue;
         }
 
         synchronized long lastedMs() {
@@ -234,7 +246,7 @@ final class WatchedStore implements ObjectStore {
      */
     void probeIfWritesFail(String emptyObject) throws IOException {
         Failure latest = writes.latest;
-        if (latest == null) {
+        if (latest == null || writes.isDueWithoutProbe()) {
             return;
         }
         if (System.nanoTime() - latest.atNanos() < PAUSE_MIN.toNanos()) {

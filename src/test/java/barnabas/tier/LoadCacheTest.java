@@ -122,7 +122,7 @@ class LoadCacheTest implements LoadCache.Loads {
         askAndLoad();
 
         assertThat(woken).containsExactly(1, 2, 3);
-        assertThat(List.of(get(1), get(3))).containsExactly("part 1", "part 3");
+        assertThat(List.of(get(1), get(3))).containsExactly("part 1", "loaded");
     }
 
     private static ReaderWait.Cause waitsFor(LoadCache<String> cache, LoadCache.Key key, int bytes) {

@@ -126,8 +126,14 @@ public final class ConnectionOptions {
      * @throws CommandFailure if no broker can be reached
      */
     public KafkaProducer<byte[], byte[]> producer(Map<String, String> defaults) {
+        return producer(defaults, Map.of());
+    }
+
+    /** The same with settings that the user cannot change. */
+    public KafkaProducer<byte[], byte[]> producer(Map<String, String> defaults, Map<String, String> required) {
         Map<String, String> all = new HashMap<>(defaults);
         all.putAll(checkedSettings());
+        all.putAll(required);
         return new KafkaProducer<>(
                 new HashMap<>(ClientConfigs.producer(bootstrap(), all)),
                 new ByteArraySerializer(),

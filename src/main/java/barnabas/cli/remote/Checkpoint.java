@@ -13,12 +13,18 @@ import java.util.List;
  * @param lastMs the timestamp of the last record, or -1
  */
 record Checkpoint(
-        String source, int history, long sourceOffset, long targetOffset, long records, long lastMs, List<Lost> lost) {
+        String source,
+        int history,
+        long sourceOffset,
+        long targetOffset,
+        long records,
+        long lastMs,
+        List<LostRange> lost) {
     /** The metadata of a committed offset has 4 KiB. */
     private static final int LOSSES_MAX = 50;
 
     /** Offsets that could not be read. There is no room for the cause. */
-    record Lost(long from, long to) {
+    record LostRange(long from, long to) {
         Loss asLoss() {
             return new Loss(
                     from,
@@ -33,13 +39,13 @@ record Checkpoint(
     }
 
     /** Beyond the limit, the last range covers all further losses. */
-    static List<Lost> rangesOf(List<Loss> losses) {
-        List<Lost> ranges = new ArrayList<>();
+    static List<LostRange> rangesOf(List<Loss> losses) {
+        List<LostRange> ranges = new ArrayList<>();
         for (Loss loss : losses) {
             long from = ranges.size() < LOSSES_MAX
                     ? loss.from()
                     : ranges.remove(LOSSES_MAX - 1).from();
-            ranges.add(new Lost(from, loss.to()));
+            ranges.add(new LostRange(from, loss.to()));
         }
         return ranges;
     }

@@ -29,27 +29,31 @@ final class PartitionRestore implements StoredHistory.Visitor {
 
     private final RestoredTopic target;
     private final StoredHistory history;
-    private final Checkpoint begin;
+    private final Checkpoint firstCheckpoint;
     private final JobProgress progress;
-    private final WrittenRecords.@Nullable Tail written;
     private final List<Loss> losses = new ArrayList<>();
     private final AtomicLong targetOffset;
+    private final AtomicLong firstWrittenOffset = new AtomicLong(-1);
+
+    /** What the interrupted restore has written behind its checkpoint. Null if there is none, or all is compared. */
+    private WrittenRecords.@Nullable Tail tail;
+
     private long sourceOffset;
     private long records;
     private long lastMs;
     private long checkpointDueNanos = System.nanoTime() + CHECKPOINT_EVERY.toNanos();
 
-    PartitionRestore(RestoredTopic target, StoredHistory history, Checkpoint begin, JobProgress progress) {
+    PartitionRestore(RestoredTopic target, StoredHistory history, Checkpoint firstCheckpoint, JobProgress progress) {
         this.target = target;
         this.history = history;
-        this.begin = begin;
+        this.firstCheckpoint = firstCheckpoint;
         this.progress = progress;
-        this.written = target.writtenSince(history.partition(), begin);
-        this.targetOffset = new AtomicLong(begin.targetOffset());
-        this.sourceOffset = begin.sourceOffset();
-        this.records = begin.records();
-        this.lastMs = begin.lastMs();
-        begin.lost().forEach(range -> losses.add(range.asLoss()));
+        this.tail = target.writtenSince(history.partition(), firstCheckpoint);
+        this.targetOffset = new AtomicLong(firstCheckpoint.targetOffset());
+        this.sourceOffset = firstCheckpoint.sourceOffset();
+        this.records = firstCheckpoint.records();
+        this.lastMs = firstCheckpoint.lastMs();
+        firstCheckpoint.lost().forEach(range -> losses.add(range.asLoss()));
     }
 
     /** Returns when all records are acknowledged. */
@@ -62,11 +66,11 @@ final class PartitionRestore implements StoredHistory.Visitor {
                             + " were deleted from the store while the restore was interrupted"));
         }
         history.forEachCommitted(sourceOffset, this);
-        if (written != null && !written.isUsedUp()) {
+        if (tail != null && !tail.isUsedUp()) {
             throw differs("has more records than the store");
         }
         sourceOffset = Math.max(sourceOffset, history.endOffset());
-        if (sourceOffset > begin.sourceOffset()) {
+        if (sourceOffset > firstCheckpoint.sourceOffset()) {
             saveCheckpoint();
         }
     }
@@ -81,14 +85,14 @@ final class PartitionRestore implements StoredHistory.Visitor {
         byte[] key = Utils.toNullableArray(record.key());
         byte[] value = Utils.toNullableArray(record.value());
         Long timestamp = record.timestamp() < 0 ? null : record.timestamp();
-        ConsumerRecord<byte[], byte[]> copy = written == null ? null : written.next();
+        ConsumerRecord<byte[], byte[]> copy = tail == null ? null : tail.next();
         if (copy == null) {
             target.producers()
                     .send(
                             new ProducerRecord<>(
                                     target.name(), history.partition(), timestamp, key, value, record.headers()),
                             sizeOf(key, value, record.headers()),
-                            offset -> targetOffset.accumulateAndGet(offset + 1, Math::max));
+                            this::onWritten);
         } else if (Arrays.equals(copy.key(), key)
                 && Arrays.equals(copy.value(), value)
                 && (timestamp == null || timestamp == copy.timestamp())) {
@@ -99,6 +103,12 @@ final class PartitionRestore implements StoredHistory.Visitor {
         sourceOffset = record.offset() + 1;
         records++;
         lastMs = record.timestamp();
+    }
+
+    /** Runs on the producer's thread. */
+    private void onWritten(long offset) {
+        firstWrittenOffset.compareAndSet(-1, offset);
+        targetOffset.accumulateAndGet(offset + 1, Math::max);
     }
 
     private static long sizeOf(byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
@@ -118,7 +128,7 @@ final class PartitionRestore implements StoredHistory.Visitor {
     public void onLoss(Loss loss) {
         losses.add(loss);
         sourceOffset = Math.max(sourceOffset, loss.to());
-        if (written == null || written.isUsedUp()) {
+        if (tail == null || tail.isUsedUp()) {
             saveCheckpoint();
         }
     }
@@ -126,19 +136,20 @@ final class PartitionRestore implements StoredHistory.Visitor {
     @Override
     public void onProgress(long bytes) {
         progress.add(bytes);
-        if (System.nanoTime() - checkpointDueNanos >= 0 && (written == null || written.isUsedUp())) {
+        if (System.nanoTime() - checkpointDueNanos >= 0 && (tail == null || tail.isUsedUp())) {
             saveCheckpoint();
         }
     }
 
     private void saveCheckpoint() {
         target.producers().flush();
+        requireNoLateRecords();
         target.checkpoints()
                 .save(
                         history.partition(),
                         new Checkpoint(
-                                begin.source(),
-                                begin.history(),
+                                firstCheckpoint.source(),
+                                firstCheckpoint.history(),
                                 sourceOffset,
                                 targetOffset.get(),
                                 records,
@@ -147,10 +158,18 @@ final class PartitionRestore implements StoredHistory.Visitor {
         checkpointDueNanos = System.nanoTime() + CHECKPOINT_EVERY.toNanos();
     }
 
-    private CommandFailure differs(String how) {
-        return CommandFailure.failed("The restore cannot be continued, because " + target.name() + "-"
-                + history.partition() + " " + how + ". If an object cannot be read now, try again later. Otherwise,"
-                + " delete the topic and restore again.");
+    /** A request of the interrupted restore could arrive late. Its records would have been written again. */
+    private void requireNoLateRecords() {
+        if (tail != null && firstWrittenOffset.get() >= 0) {
+            if (tail.hasGrownBelow(firstWrittenOffset.get())) {
+                throw differs("has got further records meanwhile, which may be there twice now");
+            }
+            tail = null;
+        }
+    }
+
+    private CommandFailure differs(String finding) {
+        return target.cannotContinue(history.partition(), finding);
     }
 
     long records() {

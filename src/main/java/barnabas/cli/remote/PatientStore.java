@@ -30,10 +30,24 @@ final class PatientStore implements ObjectStore {
     /** So often an object has to fail while others are served. A store that fails at random seldom does that. */
     private static final int FAILURES_OF_UNREADABLE = 6;
 
-    private static final int WITNESSES_MAX = 3;
+    private static final int PROBE_KEYS_MAX = 3;
 
-    /** Lets time pass. */
-    interface Sleeper {
+    /** Tests have a clock of their own. */
+    interface Clock {
+        Clock SYSTEM = new Clock() {
+            @Override
+            public long nanoTime() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public void sleep(Duration pause) throws InterruptedException {
+                Thread.sleep(pause.toMillis());
+            }
+        };
+
+        long nanoTime();
+
         void sleep(Duration pause) throws InterruptedException;
     }
 
@@ -43,28 +57,28 @@ final class PatientStore implements ObjectStore {
 
     private final ObjectStore store;
     private final PrintStream err;
-    private final Sleeper sleeper;
+    private final Clock clock;
 
     /** Objects that show whether the store serves any. The one that was read last is first. */
-    private final Deque<String> witnesses = new ArrayDeque<>();
+    private final Deque<String> probeKeys = new ArrayDeque<>();
 
     private final Set<String> unreadable = new HashSet<>();
     private boolean hasAnswered;
 
-    PatientStore(ObjectStore store, PrintStream err, Sleeper sleeper) {
+    PatientStore(ObjectStore store, PrintStream err, Clock clock) {
         this.store = store;
         this.err = err;
-        this.sleeper = sleeper;
+        this.clock = clock;
     }
 
     /** The pauses between the attempts of one request. */
     private final class Wait {
         private Duration pause = FIRST_PAUSE;
-        private Duration waited = Duration.ZERO;
+        private final long beganNanos = clock.nanoTime();
         private Duration reportDue = Duration.ZERO;
 
         /** Before the first answer, a server that cannot be reached is more likely a wrong setting than an outage. */
-        void forStore(StoreException failure) throws StoreException {
+        void pauseIfTransient(StoreException failure) throws StoreException {
             if (failure.kind() == Kind.REFUSED || (failure.kind() == Kind.TRANSIENT && !hasAnswered)) {
                 throw failure;
             }
@@ -72,6 +86,7 @@ final class PatientStore implements ObjectStore {
         }
 
         void pause(StoreException failure) throws StoreException {
+            Duration waited = Duration.ofNanos(clock.nanoTime() - beganNanos);
             if (waited.compareTo(WAIT_MAX) >= 0) {
                 throw failure;
             }
@@ -82,12 +97,11 @@ final class PatientStore implements ObjectStore {
                         + Printable.of(String.valueOf(failure.getMessage())) + ".");
             }
             try {
-                sleeper.sleep(pause);
+                clock.sleep(pause);
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 throw failure;
             }
-            waited = waited.plus(pause);
             pause = Duration.ofMillis(Math.min(PAUSE_MAX.toMillis(), 2 * pause.toMillis()));
         }
     }
@@ -95,16 +109,16 @@ final class PatientStore implements ObjectStore {
     @Override
     public ByteBuffer get(String key, long position, int length) throws IOException {
         Wait wait = new Wait();
-        for (int failuresAlone = 0; ; ) {
+        for (int failuresWhileStoreWorks = 0; ; ) {
             try {
                 ByteBuffer bytes = store.get(key, position, length);
-                addWitness(key);
+                addProbeKey(key);
                 return bytes;
             } catch (StoreException failed) {
                 if (failed.kind() == Kind.THROTTLED || !servesAnotherThan(key)) {
-                    failuresAlone = 0;
-                    wait.forStore(failed);
-                } else if (isHopeless(key, failed, ++failuresAlone)) {
+                    failuresWhileStoreWorks = 0;
+                    wait.pauseIfTransient(failed);
+                } else if (isUnreadable(key, failed, ++failuresWhileStoreWorks)) {
                     unreadable.add(key);
                     throw new UnreadableObjectException(failed);
                 } else {
@@ -115,39 +129,39 @@ final class PatientStore implements ObjectStore {
     }
 
     /** The further blocks of an unreadable object are tried, but not waited for. */
-    private boolean isHopeless(String key, StoreException failure, int failuresAlone) {
+    private boolean isUnreadable(String key, StoreException failure, int failuresWhileStoreWorks) {
         return unreadable.contains(key)
-                || failuresAlone >= (failure.kind() == Kind.REFUSED ? 2 : FAILURES_OF_UNREADABLE);
+                || failuresWhileStoreWorks >= (failure.kind() == Kind.REFUSED ? 2 : FAILURES_OF_UNREADABLE);
     }
 
     private boolean servesAnotherThan(String key) throws IOException {
-        for (String witness : witnesses) {
+        for (String probeKey : probeKeys) {
             try {
-                if (!witness.equals(key)) {
-                    store.get(witness, 0, 1);
+                if (!probeKey.equals(key)) {
+                    store.get(probeKey, 0, 1);
                     return true;
                 }
             } catch (StoreException | MissingObjectException likewise) {
-                // The next witness may still be served.
+                // The next one may still be served.
             }
         }
         return false;
     }
 
-    private void addWitness(String key) {
-        witnesses.remove(key);
-        witnesses.addFirst(key);
-        if (witnesses.size() > WITNESSES_MAX) {
-            witnesses.removeLast();
+    private void addProbeKey(String key) {
+        probeKeys.remove(key);
+        probeKeys.addFirst(key);
+        if (probeKeys.size() > PROBE_KEYS_MAX) {
+            probeKeys.removeLast();
         }
     }
 
     @Override
     public List<Listed> list(String folder) throws StoreException {
         List<Listed> found = repeat(() -> store.list(folder));
-        if (witnesses.isEmpty() && !found.isEmpty()) {
+        if (probeKeys.isEmpty() && !found.isEmpty()) {
             for (int index : new int[] {0, found.size() / 2, found.size() - 1}) {
-                addWitness(found.get(index).key());
+                addProbeKey(found.get(index).key());
             }
         }
         return found;
@@ -165,7 +179,7 @@ final class PatientStore implements ObjectStore {
                 hasAnswered = true;
                 return result;
             } catch (StoreException failed) {
-                wait.forStore(failed);
+                wait.pauseIfTransient(failed);
             }
         }
     }

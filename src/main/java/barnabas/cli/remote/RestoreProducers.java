@@ -24,6 +24,9 @@ final class RestoreProducers implements AutoCloseable {
     /** A producer limits only the compressed size of a batch, and brokers also limit the size of its records. */
     private static final long UNFLUSHED_BYTES_MAX = 16 << 20;
 
+    private static final Map<String, String> ONCE_AND_IN_ORDER =
+            Map.of(ProducerConfig.ACKS_CONFIG, "all", ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, "true");
+
     private final ConnectionOptions connection;
     private final Map<CompressionType, Producer<byte[], byte[]>> producers = new EnumMap<>(CompressionType.class);
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
@@ -67,15 +70,17 @@ final class RestoreProducers implements AutoCloseable {
     private Producer<byte[], byte[]> open(CompressionType codec) {
         String recordBytes = Integer.toString(RestoredTopic.RECORD_BYTES_MAX);
         String waitMs = Long.toString(WAIT_MAX.toMillis());
-        return connection.producer(Map.of(
-                ProducerConfig.COMPRESSION_TYPE_CONFIG, codec.name,
-                ProducerConfig.MAX_REQUEST_SIZE_CONFIG, recordBytes,
-                ProducerConfig.BUFFER_MEMORY_CONFIG, recordBytes,
-                ProducerConfig.BATCH_SIZE_CONFIG, Integer.toString(256 * 1024),
-                // Full batches compress best.
-                ProducerConfig.LINGER_MS_CONFIG, "100",
-                ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, waitMs,
-                ProducerConfig.MAX_BLOCK_MS_CONFIG, waitMs));
+        return connection.producer(
+                Map.of(
+                        ProducerConfig.COMPRESSION_TYPE_CONFIG, codec.name,
+                        ProducerConfig.MAX_REQUEST_SIZE_CONFIG, recordBytes,
+                        ProducerConfig.BUFFER_MEMORY_CONFIG, recordBytes,
+                        ProducerConfig.BATCH_SIZE_CONFIG, Integer.toString(256 * 1024),
+                        // Full batches compress best.
+                        ProducerConfig.LINGER_MS_CONFIG, "100",
+                        ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, waitMs,
+                        ProducerConfig.MAX_BLOCK_MS_CONFIG, waitMs),
+                ONCE_AND_IN_ORDER);
     }
 
     /** Returns when all records are acknowledged. */

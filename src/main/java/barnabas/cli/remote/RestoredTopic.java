@@ -38,8 +38,8 @@ final class RestoredTopic implements AutoCloseable {
             TopicConfig.RETENTION_BYTES_CONFIG, "-1",
             TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, "CreateTime");
 
-    /** These are removed when all records are written, so they also show that a restore was interrupted. */
-    private static final Map<String, String> ACCEPTS_ALL = Map.of(
+    /** The topic accepts any record. These are removed at the end, so they also show that a restore was interrupted. */
+    private static final Map<String, String> WHILE_RESTORING = Map.of(
             TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(RECORD_BYTES_MAX),
             TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE),
             TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE));
@@ -62,7 +62,7 @@ final class RestoredTopic implements AutoCloseable {
 
     void create(int partitions) throws InterruptedException {
         Map<String, String> configs = new HashMap<>(KEEPS_ALL);
-        configs.putAll(ACCEPTS_ALL);
+        configs.putAll(WHILE_RESTORING);
         CreateTopicsResult created = admin.createTopics(
                 List.of(new NewTopic(name, Optional.of(partitions), Optional.empty()).configs(configs)));
         try {
@@ -91,7 +91,7 @@ final class RestoredTopic implements AutoCloseable {
                     .partitions();
             Config settings = Objects.requireNonNull(
                     admin.describeConfigs(List.of(resource)).all().get().get(resource));
-            boolean isUnfinished = ACCEPTS_ALL.entrySet().stream().allMatch(each -> settings.entries().stream()
+            boolean isUnfinished = WHILE_RESTORING.entrySet().stream().allMatch(each -> settings.entries().stream()
                     .anyMatch(entry -> entry.name().equals(each.getKey())
                             && each.getValue().equals(entry.value())));
             if (!isUnfinished || existing.size() != partitions) {
@@ -103,7 +103,21 @@ final class RestoredTopic implements AutoCloseable {
             throw CommandFailure.failed("Nothing was restored: " + ErrorMessages.of(refused) + ".", refused);
         }
         written = WrittenRecords.open(connection, name, partitions);
-        return checkpoints.read();
+        Map<Integer, Checkpoint> saved = checkpoints.read();
+        for (Map.Entry<Integer, Checkpoint> each : saved.entrySet()) {
+            if (each.getValue().targetOffset() > written.endOf(each.getKey())) {
+                throw cannotContinue(each.getKey(), "has lost records that were restored");
+            }
+        }
+        return saved;
+    }
+
+    /** The advice keeps the topic, because the store may have deleted its first records by now. */
+    CommandFailure cannotContinue(int partition, String finding) {
+        return CommandFailure.failed(
+                "The restore cannot be continued, because " + name + "-" + partition + " " + finding
+                        + ". If an object cannot be read now, try again later. Otherwise, restore into another topic, and keep"
+                        + " this one until you have compared them: the store may have deleted its first records meanwhile.");
     }
 
     String name() {
@@ -130,7 +144,7 @@ final class RestoredTopic implements AutoCloseable {
 
     /** Call this when all partitions are restored. */
     void finish() throws InterruptedException {
-        List<AlterConfigOp> removals = ACCEPTS_ALL.keySet().stream()
+        List<AlterConfigOp> removals = WHILE_RESTORING.keySet().stream()
                 .map(key -> new AlterConfigOp(new ConfigEntry(key, null), AlterConfigOp.OpType.DELETE))
                 .toList();
         try {

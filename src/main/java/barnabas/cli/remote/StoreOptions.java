@@ -34,8 +34,7 @@ final class StoreOptions {
 
     /** Lists the topics of one name, or with null the whole store. */
     StoreCatalog read(@Nullable String topic, Terminal terminal) {
-        ObjectStore opened =
-                new PatientStore(location().open(), terminal.err(), pause -> Thread.sleep(pause.toMillis()));
+        ObjectStore opened = new PatientStore(location().open(), terminal.err(), PatientStore.Clock.SYSTEM);
         try {
             return topic == null ? StoreCatalog.read(opened) : StoreCatalog.read(opened, topic);
         } catch (IOException failed) {

@@ -53,6 +53,11 @@ final class WrittenRecords implements AutoCloseable {
         }
     }
 
+    /** Where a partition ended before the restore was continued. */
+    long endOf(int partition) {
+        return ends.getOrDefault(new TopicPartition(topic, partition), 0L);
+    }
+
     /** The records of a partition from an offset on. Those of the partition before can no longer be read. */
     Tail from(int partition, long offset) {
         return new Tail(new TopicPartition(topic, partition), offset);
@@ -62,10 +67,12 @@ final class WrittenRecords implements AutoCloseable {
     final class Tail {
         private final TopicPartition partition;
         private Iterator<ConsumerRecord<byte[], byte[]>> polled = Collections.emptyIterator();
+        private long end;
         private boolean isAtEnd;
 
         private Tail(TopicPartition partition, long offset) {
             this.partition = partition;
+            this.end = endOf(partition.partition());
             consumer.assign(List.of(partition));
             consumer.seek(partition, offset);
         }
@@ -75,13 +82,23 @@ final class WrittenRecords implements AutoCloseable {
             return isUsedUp() ? null : polled.next();
         }
 
+        /** Whether records have arrived after the tail was used up, and lie below this offset. */
+        boolean hasGrownBelow(long offset) {
+            end = offset;
+            isAtEnd = false;
+            ConsumerRecord<byte[], byte[]> late = next();
+            polled = Collections.emptyIterator();
+            isAtEnd = true;
+            return late != null && late.offset() < offset;
+        }
+
         boolean isUsedUp() {
             long deadline = System.nanoTime() + RestoreProducers.WAIT_MAX.toNanos();
             while (!polled.hasNext() && !isAtEnd) {
                 if (System.nanoTime() - deadline > 0) {
                     throw new TimeoutException("the records that " + partition + " has already cannot be read");
                 }
-                isAtEnd = consumer.position(partition) >= ends.getOrDefault(partition, 0L);
+                isAtEnd = consumer.position(partition) >= end;
                 polled = isAtEnd ? polled : consumer.poll(POLL_MAX).iterator();
             }
             return !polled.hasNext();

@@ -14,9 +14,15 @@ public final class ViewReader {
             .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
 
+    /** A view that has got further fields since a release, so that the response of an older broker lacks some. */
+    public interface Extended {}
+
     private ViewReader() {}
 
     public static <T> T read(JsonNode body, Class<T> view) throws JsonProcessingException {
-        return READER.treeToValue(body, view);
+        return Extended.class.isAssignableFrom(view)
+                ? READER.without(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+                        .treeToValue(body, view)
+                : READER.treeToValue(body, view);
     }
 }

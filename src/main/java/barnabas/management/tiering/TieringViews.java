@@ -1,5 +1,6 @@
 package barnabas.management.tiering;
 
+import barnabas.management.http.ViewReader;
 import barnabas.model.TopicPartition;
 import barnabas.tier.ReaderWait;
 import barnabas.tier.RemoteStatus;
@@ -12,7 +13,11 @@ public final class TieringViews {
     private TieringViews() {}
 
     /** {@code silent} lists the brokers that did not report in time. */
-    public record Tiering(List<BrokerTiering> brokers, List<Integer> silent) {}
+    public record Tiering(List<BrokerTiering> brokers, List<Integer> silent) implements ViewReader.Extended {
+        public Tiering {
+            brokers = List.copyOf(brokers);
+        }
+    }
 
     /**
      * A broker's store, and sums over the tiered {@code partitions} that it leads. {@code lagging}, {@code damaged},
@@ -38,7 +43,12 @@ public final class TieringViews {
 
     /** A partition whose leader has not reported is missing. The next page begins after {@code next}. */
     public record TieredTopic(
-            boolean tiered, List<TieredPartition> partitions, @Nullable Integer next, List<Integer> silent) {}
+            boolean tiered, List<TieredPartition> partitions, @Nullable Integer next, List<Integer> silent)
+            implements ViewReader.Extended {
+        public TieredTopic {
+            partitions = List.copyOf(partitions);
+        }
+    }
 
     /** See {@link RemoteStatus}. */
     public record TieredPartition(

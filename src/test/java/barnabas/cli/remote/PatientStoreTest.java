@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rule U37, with a store of the objects a, b and c. Time passes only in the pauses. */
-class PatientStoreTest implements ObjectStore {
+/** Rule U37, with a store of the objects a, b and c. Time passes only in pauses and failures. */
+class PatientStoreTest implements ObjectStore, PatientStore.Clock {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
     private Duration waited = Duration.ZERO;
+    private Duration failsAfter = Duration.ZERO;
     private Kind kind;
     private Predicate<String> fails = key -> false;
-    private final ObjectStore patient =
-            new PatientStore(this, new PrintStream(said, true, UTF_8), pause -> waited = waited.plus(pause));
+    private final ObjectStore patient = new PatientStore(this, new PrintStream(said, true, UTF_8), this);
 
     private void failAfterListing(Kind how, Predicate<String> keys) throws StoreException {
         patient.list("");
@@ -82,9 +82,29 @@ class PatientStoreTest implements ObjectStore {
         assertThat(waited).isZero();
     }
 
+    @Test
+    void theTimeInWhichRequestsHangCountsAsWaited() throws IOException {
+        failAfterListing(Kind.TRANSIENT, key -> true);
+        failsAfter = Duration.ofMinutes(1);
+
+        assertThatThrownBy(() -> patient.get("b", 0, 1)).isInstanceOf(StoreException.class);
+        assertThat(waited.toMinutes()).isBetween(10L, 13L);
+    }
+
+    @Override
+    public long nanoTime() {
+        return waited.toNanos();
+    }
+
+    @Override
+    public void sleep(Duration pause) {
+        waited = waited.plus(pause);
+    }
+
     @Override
     public ByteBuffer get(String key, long position, int length) throws StoreException {
         if (fails.test(key)) {
+            sleep(failsAfter);
             throw new StoreException(kind, "the store fails", null);
         }
         return ByteBuffer.allocate(length);

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +69,16 @@ class LongRestoreIT {
         return Program.start(folder.resolve("output"), Map.of(), command);
     }
 
+    private void killRestoreInPartition(String topic, int partition) throws Exception {
+        bucket.narrow(8_000_000);
+        try (Program killed = begin("orders --as " + topic)) {
+            awaitRecords(topic, partition, 10);
+            bucket.throttle();
+            killed.kill();
+        }
+        bucket.heal();
+    }
+
     private static void awaitLine(Program program, String text) {
         await(text).untilAsserted(() -> assertThat(program.lines()).anyMatch(line -> line.contains(text)));
     }
@@ -107,13 +118,7 @@ class LongRestoreIT {
 
     @Test
     void aKilledRestoreIsContinuedWithoutARecordTwiceAndWithoutReadingAllAgain() throws Exception {
-        bucket.narrow(8_000_000);
-        try (Program killed = begin("orders --as continued")) {
-            awaitRecords("continued", 1, 10);
-            bucket.throttle();
-            killed.kill();
-        }
-        bucket.heal();
+        killRestoreInPartition("continued", 1);
         assertThat(CommandRun.of(restore("orders --as continued")).err()).contains("add --continue");
         long before = bucket.downloadedBytes();
 
@@ -136,13 +141,7 @@ class LongRestoreIT {
                 .containsPattern("LOST in partition 0: offsets \\d+-\\d+ ")
                 .contains(refused, "403");
 
-        bucket.narrow(8_000_000);
-        try (Program killed = begin("orders --as partial")) {
-            awaitRecords("partial", 1, 10);
-            bucket.throttle();
-            killed.kill();
-        }
-        bucket.heal();
+        killRestoreInPartition("partial", 1);
         CommandRun continued = CommandRun.of(restore("orders --as partial --continue"));
 
         assertThat(continued.exitCode()).isOne();
@@ -151,17 +150,31 @@ class LongRestoreIT {
 
     @Test
     void aRestoreIsNotContinuedBehindTheRecordsOfAnotherProducer() throws Exception {
-        bucket.narrow(8_000_000);
-        try (Program killed = begin("orders --as mixed")) {
-            awaitRecords("mixed", 0, 10);
-            bucket.throttle();
-            killed.kill();
-        }
-        bucket.heal();
+        killRestoreInPartition("mixed", 0);
         cluster.clients().fill("mixed", 1, 1);
 
         assertThat(CommandRun.of(restore("orders --as mixed --continue")).err())
                 .contains("cannot be continued, because mixed-0 has another record");
+    }
+
+    @Test
+    void aRestoreIsNotContinuedIfItsTopicEndsBeforeItsCheckpoint() throws Exception {
+        killRestoreInPartition("shortened", 1);
+        String group = "barnabas-restore-shortened";
+        TopicPartition first = new TopicPartition("shortened", 0);
+        OffsetAndMetadata saved = cluster.admin()
+                .listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .get(first);
+        String beyondTheEnd = saved.metadata().replace("\"targetOffset\":", "\"targetOffset\":9");
+        cluster.admin()
+                .alterConsumerGroupOffsets(group, Map.of(first, new OffsetAndMetadata(saved.offset(), beyondTheEnd)))
+                .all()
+                .get();
+
+        assertThat(CommandRun.of(restore("orders --as shortened --continue")).err())
+                .contains("shortened-0 has lost records that were restored");
     }
 
     @Test

@@ -11,41 +11,41 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Finds out which segments without a timestamp have only markers, and no records (rule U17). Their names do not tell
  * them from segments whose records have no timestamps. No method blocks. Thread-safe.
  */
-final class EmptySegments {
+final class MarkerSegments {
     private static final int SEGMENTS_PER_TURN = 100;
     private static final int REMEMBERED_MAX = 10_000;
 
     private final RemoteReader reader;
     private final StoreThreads threads;
-    private final Map<String, Boolean> isEmptyByName = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> hasOnlyMarkersByName = new ConcurrentHashMap<>();
     private final AtomicBoolean isReading = new AtomicBoolean();
 
-    EmptySegments(RemoteReader reader, StoreThreads threads) {
+    MarkerSegments(RemoteReader reader, StoreThreads threads) {
         this.reader = reader;
         this.threads = threads;
     }
 
     /** If it is not known yet, this begins to read the segment and those like it that follow in the log. */
-    boolean isKnownEmpty(RemoteSegment segment, RemoteLog log) {
-        Boolean isEmpty = isEmptyByName.get(segment.name());
-        if (isEmpty == null && isReading.compareAndSet(false, true)) {
+    boolean isKnownToHaveOnlyMarkers(RemoteSegment segment, RemoteLog log) {
+        Boolean lacksRecords = hasOnlyMarkersByName.get(segment.name());
+        if (lacksRecords == null && isReading.compareAndSet(false, true)) {
             List<RemoteSegment> untimed = log.from(segment.baseOffset()).segments().stream()
                     .takeWhile(each -> each.newestMs() < 0)
                     .limit(SEGMENTS_PER_TURN)
                     .toList();
-            threads.call(() -> readWhileEmpty(untimed)).whenComplete((areEmpty, failure) -> isReading.set(false));
+            threads.call(() -> readUntilRecords(untimed)).whenComplete((result, failure) -> isReading.set(false));
         }
-        return Boolean.TRUE.equals(isEmpty);
+        return Boolean.TRUE.equals(lacksRecords);
     }
 
-    private boolean readWhileEmpty(List<RemoteSegment> segments) throws IOException {
-        if (isEmptyByName.size() > REMEMBERED_MAX) {
-            isEmptyByName.clear();
+    private boolean readUntilRecords(List<RemoteSegment> segments) throws IOException {
+        if (hasOnlyMarkersByName.size() > REMEMBERED_MAX) {
+            hasOnlyMarkersByName.clear();
         }
         for (RemoteSegment segment : segments) {
-            boolean isEmpty = hasOnlyMarkers(segment);
-            isEmptyByName.put(segment.name(), isEmpty);
-            if (!isEmpty) {
+            boolean lacksRecords = hasOnlyMarkers(segment);
+            hasOnlyMarkersByName.put(segment.name(), lacksRecords);
+            if (!lacksRecords) {
                 return false;
             }
         }
