@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
 class S3FailureTest {
-    private static final RuntimeException NO_CONNECTION =
-            SdkClientException.create("", new ConnectException("refused"));
+    private static RuntimeException noConnection() {
+        return SdkClientException.create("", new ConnectException("refused"));
+    }
 
     private static StoreLocation.Bucket bucket(String name) {
         return new StoreLocation.Bucket(name, "", null, "eu-west-1", true, null, null, null, null);
@@ -19,7 +20,7 @@ class S3FailureTest {
     void aProxyInTheEnvironmentIsNamedAsUnusedWithoutItsValue() {
         Map<String, String> environment = Map.of("HTTPS_PROXY", "http://user:hush@proxy.test");
 
-        assertThat(S3Failure.withoutResponse(NO_CONNECTION, bucket("records"), environment)
+        assertThat(S3Failure.withoutResponse(noConnection(), bucket("records"), environment)
                         .reason())
                 .contains("set tiering.s3.proxy", "HTTPS_PROXY is not used")
                 .doesNotContain("hush");
@@ -27,7 +28,7 @@ class S3FailureTest {
 
     @Test
     void aDirectoryBucketIsNamedAsALimit() {
-        assertThat(S3Failure.of(NO_CONNECTION, bucket("records--euw1-az1--x-s3"), "s3:PutObject")
+        assertThat(S3Failure.of(noConnection(), bucket("records--euw1-az1--x-s3"), "s3:PutObject")
                         .reason())
                 .startsWith("directory buckets (S3 Express One Zone) are not supported");
     }
