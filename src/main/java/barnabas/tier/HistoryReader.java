@@ -1,16 +1,14 @@
 package barnabas.tier;
 
 import barnabas.log.AbortedBatches;
+import barnabas.records.Codecs;
 import barnabas.records.CorruptBatchException;
 import barnabas.records.RecordBatches;
 import barnabas.tier.StoredHistory.Loss;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.common.record.internal.CompressionType;
 
 /** One pass over the committed records of a {@link StoredHistory}, from an offset on. Each method blocks. */
 final class HistoryReader {
@@ -60,7 +58,7 @@ final class HistoryReader {
     private void read(RemoteSegment segment, Footer.Block block, AbortedBatches aborted) throws IOException {
         try {
             ByteBuffer batches = reader.block(segment, block);
-            visitor.onCompression(compressionOf(batches));
+            visitor.onCompression(Codecs.prevailingIn(batches));
             RecordBatches.visit(batches, Math.max(from, block.firstOffset()), (batch, record) -> {
                 if (!aborted.contains(batch)) {
                     visitor.onRecord(record);
@@ -74,20 +72,6 @@ final class HistoryReader {
                     block.endOffset(),
                     "the records of " + segment.name() + " cannot be read: " + unreadable.getMessage());
         }
-    }
-
-    /** Any compression wins over none, because a few compressed batches can have most of the records. */
-    private static CompressionType compressionOf(ByteBuffer batches) {
-        Map<CompressionType, Long> bytes = new EnumMap<>(CompressionType.class);
-        RecordBatches.forEachHeader(batches, (header, position) -> {
-            if (header.isCompressed() && header.codec() <= CompressionType.ZSTD.id) {
-                bytes.merge(CompressionType.forId(header.codec()), (long) header.sizeInBytes(), Long::sum);
-            }
-        });
-        return bytes.entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse(CompressionType.NONE);
     }
 
     private void lose(long first, long end, String cause) {

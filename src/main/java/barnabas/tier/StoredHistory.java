@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
-import org.apache.kafka.common.record.internal.CompressionType;
 
 /** One history of a partition, as the store alone shows it (rules U28, U29). */
 public final class StoredHistory {
@@ -17,8 +16,8 @@ public final class StoredHistory {
     public interface Visitor {
         void onRecord(LogRecord record);
 
-        /** The next records are from a block whose batches mostly have this compression. */
-        default void onCompression(CompressionType compression) {}
+        /** The next records are from a block whose batches mostly have this compression, such as {@code zstd}. */
+        default void onCompression(String compression) {}
 
         /** The next records follow behind this loss. */
         default void onLoss(Loss loss) {}

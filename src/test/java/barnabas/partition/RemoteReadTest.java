@@ -15,6 +15,7 @@ import barnabas.log.AbortedBatches;
 import barnabas.log.ClosedSegment;
 import barnabas.records.RecordBatches;
 import barnabas.records.WireBytes;
+import barnabas.store.StoreFiles;
 import barnabas.tier.NotLoadedException;
 import barnabas.tier.RemoteSearch;
 import barnabas.tier.SmallBlocks;
@@ -121,7 +122,7 @@ class RemoteReadTest {
     }
 
     private List<Path> objects() throws IOException {
-        try (Stream<Path> all = Files.walk(store)) {
+        try (Stream<Path> all = StoreFiles.in(store)) {
             return all.filter(file -> file.toString().endsWith(".segment"))
                     .sorted()
                     .toList();

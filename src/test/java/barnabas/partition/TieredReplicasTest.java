@@ -7,6 +7,7 @@ import barnabas.config.TopicSettings;
 import barnabas.config.TopicSettings.Tiering.Mode;
 import barnabas.model.FeatureLevel;
 import barnabas.store.DirectoryStore;
+import barnabas.store.StoreFiles;
 import barnabas.tier.RemoteStatus;
 import barnabas.tier.StoreCatalog;
 import java.io.IOException;
@@ -104,7 +105,7 @@ class TieredReplicasTest extends ThreeReplicas {
     }
 
     private List<String> objects(String part) throws IOException {
-        try (Stream<Path> all = Files.walk(store)) {
+        try (Stream<Path> all = StoreFiles.in(store)) {
             return all.map(file -> file.getFileName().toString())
                     .filter(name -> name.contains(part))
                     .toList();

@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +75,7 @@ final class PartitionRestore implements StoredHistory.Visitor {
     }
 
     @Override
-    public void onCompression(CompressionType compression) {
+    public void onCompression(String compression) {
         target.producers().compressWith(compression);
     }
 

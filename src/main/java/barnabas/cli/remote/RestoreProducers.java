@@ -1,8 +1,9 @@
 package barnabas.cli.remote;
 
 import barnabas.cli.common.ConnectionOptions;
+import barnabas.records.Codecs;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
@@ -10,7 +11,6 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.record.internal.CompressionType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +28,9 @@ final class RestoreProducers implements AutoCloseable {
             Map.of(ProducerConfig.ACKS_CONFIG, "all", ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, "true");
 
     private final ConnectionOptions connection;
-    private final Map<CompressionType, Producer<byte[], byte[]>> producers = new EnumMap<>(CompressionType.class);
+    private final Map<String, Producer<byte[], byte[]>> producers = new HashMap<>();
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-    private CompressionType compression = CompressionType.NONE;
+    private String compression = Codecs.NONE;
     private long unflushedBytes;
 
     RestoreProducers(ConnectionOptions connection) {
@@ -38,8 +38,8 @@ final class RestoreProducers implements AutoCloseable {
     }
 
     /** Another producer's records could overtake those that are under way. */
-    void compressWith(CompressionType next) {
-        if (next != compression) {
+    void compressWith(String next) {
+        if (!next.equals(compression)) {
             flush();
             compression = next;
         }
@@ -62,17 +62,17 @@ final class RestoreProducers implements AutoCloseable {
             throw closed;
         }
         unflushedBytes += bytes;
-        if (unflushedBytes > UNFLUSHED_BYTES_MAX && compression != CompressionType.NONE) {
+        if (unflushedBytes > UNFLUSHED_BYTES_MAX && !compression.equals(Codecs.NONE)) {
             flush();
         }
     }
 
-    private Producer<byte[], byte[]> open(CompressionType codec) {
+    private Producer<byte[], byte[]> open(String codec) {
         String recordBytes = Integer.toString(RestoredTopic.RECORD_BYTES_MAX);
         String waitMs = Long.toString(WAIT_MAX.toMillis());
         return connection.producer(
                 Map.of(
-                        ProducerConfig.COMPRESSION_TYPE_CONFIG, codec.name,
+                        ProducerConfig.COMPRESSION_TYPE_CONFIG, codec,
                         ProducerConfig.MAX_REQUEST_SIZE_CONFIG, recordBytes,
                         ProducerConfig.BUFFER_MEMORY_CONFIG, recordBytes,
                         ProducerConfig.BATCH_SIZE_CONFIG, Integer.toString(256 * 1024),

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import barnabas.cli.CommandRun;
 import barnabas.it.LiveFiles;
 import barnabas.it.disk.Machine;
+import barnabas.store.StoreFiles;
 import barnabas.testkit.process.Folders;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -224,7 +225,7 @@ class RecoveryProceduresIT {
         assertThat(cluster.clients().readValues("lost", "read_committed")).isEqualTo(lost.committed());
         Matcher remedy = Pattern.compile("its end, is above (\\d+)").matcher(doctor(cluster));
         assertThat(remedy.find()).isTrue();
-        try (Stream<Path> files = Files.walk(store)) {
+        try (Stream<Path> files = StoreFiles.in(store)) {
             for (Path object :
                     files.filter(file -> file.toString().endsWith(".segment")).toList()) {
                 if (Long.parseLong(object.getFileName().toString().split("_", -1)[1])

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.it.BrokerProcess;
+import barnabas.store.StoreFiles;
 import barnabas.testkit.process.Folders;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -213,7 +213,7 @@ class TieredIT {
 
         assertThat(readCommitted()).extracting(TieredIT::value).isEqualTo(COMMITTED.subList(650, COMMITTED.size()));
         await("the older objects are deleted").until(() -> {
-            try (Stream<Path> files = Files.walk(store)) {
+            try (Stream<Path> files = StoreFiles.in(store)) {
                 return files.noneMatch(file -> file.getFileName().toString().startsWith("0".repeat(20)));
             }
         });
