@@ -41,7 +41,6 @@
     <archunit.version>1.4.2</archunit.version>
     <pebble.version>4.0.0</pebble.version>
     <htmx.version>2.0.8</htmx.version>
-    <htmx-sse.version>2.2.2</htmx-sse.version>
     <uplot.version>1.6.30</uplot.version>
     <jsoup.version>1.21.2</jsoup.version>
     <selenium.version>4.38.0</selenium.version>
@@ -339,12 +338,6 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>htmx.org</artifactId>
       <version>${htmx.version}</version>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>htmx-ext-sse</artifactId>
-      <version>${htmx-sse.version}</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -16,6 +16,7 @@ public final class Units {
     private static final String MAX = "max";
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d+");
+    private static final Pattern WITH_SEPARATORS = Pattern.compile("[1-9]\\d{0,2}(,\\d{3})+");
     private static final Pattern WITH_UNIT = Pattern.compile("(\\d{1,19}(?:\\.\\d{1,19})?)\\h*(\\p{Alpha}+)");
 
     /** @param spellings a regular expression */
@@ -24,7 +25,7 @@ public final class Units {
     private enum Kind {
         // Only small letters, because 1M can mean a month.
         TIME(
-                ".ms",
+                ".*\\.ms",
                 "a time: write 7d, 12h, 30min, 10s or a number of milliseconds",
                 new Unit("d", 86_400_000, "d|days?"),
                 new Unit("h", 3_600_000, "h|hours?"),
@@ -32,7 +33,7 @@ public final class Units {
                 new Unit("s", 1000, "s|seconds?"),
                 new Unit("ms", 1, "ms|milliseconds?")),
         SIZE(
-                ".bytes",
+                ".*\\.bytes(-per-second)?",
                 "a size: write 1 GiB, 500 MB, 64 KiB or a number of bytes",
                 new Unit(" TiB", 1L << 40, "(?i)tib"),
                 new Unit(" TB", 1_000_000_000_000L, "(?i)tb"),
@@ -44,22 +45,24 @@ public final class Units {
                 new Unit(" kB", 1000, "(?i)kb"),
                 new Unit(" B", 1, "B|bytes?"));
 
-        private final String suffix;
+        /** A regular expression for the names of the settings. */
+        private final String keys;
+
         private final String expected;
 
         /** The largest comes first. */
         @SuppressWarnings("ImmutableEnumChecker") // List.of
         private final List<Unit> units;
 
-        Kind(String suffix, String expected, Unit... units) {
-            this.suffix = suffix;
+        Kind(String keys, String expected, Unit... units) {
+            this.keys = keys;
             this.expected = expected;
             this.units = List.of(units);
         }
 
         static Optional<Kind> of(String key) {
             return Arrays.stream(values())
-                    .filter(kind -> key.endsWith(kind.suffix))
+                    .filter(kind -> key.matches(kind.keys))
                     .findFirst();
         }
     }
@@ -77,6 +80,9 @@ public final class Units {
         String text = value.strip();
         if (kind == null || NUMBER.matcher(text).matches()) {
             return value;
+        }
+        if (WITH_SEPARATORS.matcher(text).matches()) {
+            return withoutSeparators(text);
         }
         if (text.equals(MAX)) {
             return Long.toString(Long.MAX_VALUE);
@@ -96,6 +102,12 @@ public final class Units {
                             + (kind == Kind.TIME ? "milliseconds" : "bytes"),
                     e);
         }
+    }
+
+    /** Turns a number as the console shows it, such as {@code 2,950}, into digits. Other text is only stripped. */
+    public static String withoutSeparators(String text) {
+        String stripped = text.strip();
+        return WITH_SEPARATORS.matcher(stripped).matches() ? stripped.replace(",", "") : stripped;
     }
 
     /** Kafka's number in the largest unit that keeps it exact. Other values stay as they are. */

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import barnabas.controller.RequestQueue.Waiting;
 import barnabas.events.Event;
+import barnabas.events.Requester;
 import barnabas.metadata.Decision;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
@@ -64,8 +65,12 @@ public final class Controller {
 
     /**
      * A request. After {@code timeout} the controller does not begin it any more, because nobody waits for its answer.
+     *
+     * @param requester null if a broker asks for itself, and below feature level 5
      */
-    public record Ask(ControllerRequest request, Duration timeout, ActorRef<Answer> replyTo) implements Command {}
+    public record Ask(
+            ControllerRequest request, Duration timeout, ActorRef<Answer> replyTo, @Nullable Requester requester)
+            implements Command {}
 
     /**
      * The answer to an {@link Ask}. The broker that has asked gives it to its client when its own image contains
@@ -200,17 +205,19 @@ public final class Controller {
                     .ifPresent(topic -> decide(
                             plan,
                             new ControllerRequest.CreateTopics(List.of(topic), false),
+                            null,
                             context.getSystem().ignoreRef()));
         }
         Waiting next = queue.poll(nanos.getAsLong());
         while (next != null) {
-            decide(plan, next.request(), next.replyTo());
+            decide(plan, next.request(), next.requester(), next.replyTo());
             next = plan.isFull() ? null : queue.poll(nanos.getAsLong());
         }
         return plan;
     }
 
-    private void decide(AppendPlan plan, ControllerRequest request, ActorRef<Answer> replyTo) {
+    private void decide(
+            AppendPlan plan, ControllerRequest request, @Nullable Requester requester, ActorRef<Answer> replyTo) {
         Decision<ControllerAnswer> decision;
         try {
             decision = decider.decide(plan.image(), request);
@@ -225,7 +232,7 @@ public final class Controller {
         }
         long now = clock.millis();
         MetadataEvents.refusalEvents(request, decision.answer(), now).forEach(settings.events()::emit);
-        List<Event> newEvents = MetadataEvents.changes(request, decision.records(), plan.image(), now);
+        List<Event> newEvents = MetadataEvents.changes(request, requester, decision.records(), plan.image(), now);
         if (plan.isEmpty() && decision.records().isEmpty()) {
             respond(replyTo, decision.answer());
         } else if (plan.add(decision.records(), replyTo, decision.answer())) {
@@ -380,7 +387,7 @@ public final class Controller {
 
     private void enqueue(Ask ask) {
         long deadline = nanos.getAsLong() + ask.timeout().toNanos();
-        if (!queue.offer(new Waiting(ask.request(), deadline, ask.replyTo()))) {
+        if (!queue.offer(new Waiting(ask.request(), ask.requester(), deadline, ask.replyTo()))) {
             respond(
                     ask.replyTo(),
                     refused(Errors.THROTTLING_QUOTA_EXCEEDED, "Too many requests are waiting for the controller."));

@@ -1,5 +1,6 @@
 package barnabas.controller;
 
+import barnabas.events.Requester;
 import barnabas.metadata.AccessChange;
 import barnabas.metadata.AccessUpdates;
 import barnabas.metadata.BalancerMove;
@@ -27,6 +28,9 @@ import org.apache.kafka.common.Uuid;
  * whether the change was made. After NOT_CONTROLLER and THROTTLING_QUOTA_EXCEEDED it was not made.
  */
 public interface ControllerApi {
+    /** The same requests, made for a user. The events of the changes name that user. */
+    ControllerApi onBehalfOf(Requester requester);
+
     /** Results in the order of {@code topics}. */
     CompletionStage<List<CreatedTopic>> createTopics(List<NewTopic> topics, boolean validateOnly, Duration timeout);
 

@@ -7,6 +7,7 @@ import barnabas.controller.ControllerAnswer.CreatedTopics;
 import barnabas.controller.ControllerAnswer.Outcomes;
 import barnabas.controller.ControllerAnswer.ProducerIds;
 import barnabas.controller.ControllerAnswer.Refused;
+import barnabas.events.Requester;
 import barnabas.metadata.AccessChange;
 import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
@@ -28,9 +29,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the controller through this broker's {@link RequestForwarder}. */
 public final class ControllerClient implements ControllerApi {
@@ -50,10 +53,31 @@ public final class ControllerClient implements ControllerApi {
 
     private final ActorRef<RequestForwarder.Command> forwarder;
     private final Scheduler scheduler;
+    private final IntSupplier featureLevel;
+    private final @Nullable Requester requester;
 
-    public ControllerClient(ActorRef<RequestForwarder.Command> forwarder, Scheduler scheduler) {
+    /** For the broker's own requests. */
+    public ControllerClient(
+            ActorRef<RequestForwarder.Command> forwarder, Scheduler scheduler, IntSupplier featureLevel) {
+        this(forwarder, scheduler, featureLevel, null);
+    }
+
+    private ControllerClient(
+            ActorRef<RequestForwarder.Command> forwarder,
+            Scheduler scheduler,
+            IntSupplier featureLevel,
+            @Nullable Requester requester) {
         this.forwarder = forwarder;
         this.scheduler = scheduler;
+        this.featureLevel = featureLevel;
+        this.requester = requester;
+    }
+
+    @Override
+    public ControllerApi onBehalfOf(Requester user) {
+        return featureLevel.getAsInt() >= FeatureLevel.REQUESTERS
+                ? new ControllerClient(forwarder, scheduler, featureLevel, user)
+                : this;
     }
 
     @Override
@@ -226,7 +250,7 @@ public final class ControllerClient implements ControllerApi {
         }
         CompletionStage<ControllerAnswer> answer = AskPattern.ask(
                 forwarder,
-                replyTo -> new RequestForwarder.Forward(request, bounded, replyTo),
+                replyTo -> new RequestForwarder.Forward(request, bounded, replyTo, requester),
                 bounded.plus(GRACE),
                 scheduler);
         return answer.exceptionally(failure -> {

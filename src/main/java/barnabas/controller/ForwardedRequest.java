@@ -85,7 +85,9 @@ final class ForwardedRequest {
 
     private Behavior<Command> ask(ControllerLocation controller) {
         long left = Math.max(1, deadline - System.nanoTime());
-        controller.controller().tell(new Controller.Ask(forward.request(), Duration.ofNanos(left), replyTo));
+        controller
+                .controller()
+                .tell(new Controller.Ask(forward.request(), Duration.ofNanos(left), replyTo, forward.requester()));
         return asking(controller, System.nanoTime() + SILENCE_MAX.toNanos());
     }
 

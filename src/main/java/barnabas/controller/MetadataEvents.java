@@ -2,6 +2,7 @@ package barnabas.controller;
 
 import barnabas.events.Event;
 import barnabas.events.EventKind;
+import barnabas.events.Requester;
 import barnabas.metadata.BalancerMove;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.MetadataImage;
@@ -27,9 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class MetadataEvents {
     private MetadataEvents() {}
 
-    /** One event for each change that {@code request} has led to. */
+    /** One event for each change that {@code request} has led to. Each names the requester, if there is one. */
     static List<Event> changes(
-            ControllerRequest request, List<MetadataRecord> records, MetadataImage before, long nowMs) {
+            ControllerRequest request,
+            @Nullable Requester requester,
+            List<MetadataRecord> records,
+            MetadataImage before,
+            long nowMs) {
         if (request instanceof ControllerRequest.MoveReplicas balancing) {
             return balancerMoves(balancing.moves(), records, before, nowMs);
         }
@@ -37,8 +42,13 @@ final class MetadataEvents {
         List<Event> events = new ArrayList<>();
         for (MetadataRecord record : records) {
             Event event = change(record, before, cause, nowMs);
+            if (event == null && requester != null && record instanceof MetadataRecord.PartitionReassigned marked) {
+                event = Event.of(EventKind.PLACEMENT_CHANGED, nowMs, cause)
+                        .at(name(before, marked.topicId()), marked.partition())
+                        .with("state", marked.manual() ? "placed" : "released");
+            }
             if (event != null) {
-                events.add(event);
+                events.add(requester == null ? event : event.by(requester));
             }
         }
         return events;

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import barnabas.events.Requester;
 import barnabas.model.Outcome;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -25,7 +26,11 @@ public final class RequestForwarder {
     public sealed interface Command {}
 
     /** A request. The answer follows within {@code timeout}, as {@link ControllerApi} describes. */
-    public record Forward(ControllerRequest request, Duration timeout, ActorRef<ControllerAnswer> replyTo)
+    public record Forward(
+            ControllerRequest request,
+            Duration timeout,
+            ActorRef<ControllerAnswer> replyTo,
+            @Nullable Requester requester)
             implements Command {}
 
     private record Ended(long bytes) implements Command {}

@@ -1,6 +1,7 @@
 package barnabas.controller;
 
 import akka.actor.typed.ActorRef;
+import barnabas.events.Requester;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +16,18 @@ final class RequestQueue {
      *
      * @param deadline after this time nobody waits for the answer, in nanoseconds of the controller's monotonic clock
      */
-    record Waiting(ControllerRequest request, long bytes, long deadline, ActorRef<Controller.Answer> replyTo) {
-        Waiting(ControllerRequest request, long deadline, ActorRef<Controller.Answer> replyTo) {
-            this(request, RequestBytes.of(request), deadline, replyTo);
+    record Waiting(
+            ControllerRequest request,
+            @Nullable Requester requester,
+            long bytes,
+            long deadline,
+            ActorRef<Controller.Answer> replyTo) {
+        Waiting(
+                ControllerRequest request,
+                @Nullable Requester requester,
+                long deadline,
+                ActorRef<Controller.Answer> replyTo) {
+            this(request, requester, RequestBytes.of(request), deadline, replyTo);
         }
     }
 

@@ -3,6 +3,7 @@ package barnabas.events;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,10 @@ public record Event(
     static final int CAUSE_CHARS_MAX = 400;
     static final int NAME_CHARS_MAX = 256;
     static final int DETAILS_MAX = 10;
+
+    /** The detail that has the principal of the {@link Requester}. */
+    static final String BY = "by";
+
     private static final int NO_PARTITION = -1;
     private static final long NO_TIME = -1;
 
@@ -70,6 +75,22 @@ public record Event(
         Map<String, String> more = new TreeMap<>(details);
         more.put(name, value.toString());
         return new Event(timeMs, kind, topic, partition, group, cause, tookMs, more);
+    }
+
+    /** Names the user who has caused the event, and the user's address. */
+    public Event by(Requester requester) {
+        return with(BY, requester.principal()).with("address", requester.address());
+    }
+
+    /** The principal of the user who has caused the event; null if the event names none. */
+    @Nullable String principal() {
+        return details.get(BY);
+    }
+
+    /** Whether this user has caused the event. The name may be given with or without {@code User:}. */
+    boolean isBy(String user) {
+        return cut(user, NAME_CHARS_MAX).equals(principal())
+                || cut(KafkaPrincipal.USER_TYPE + ":" + user, NAME_CHARS_MAX).equals(principal());
     }
 
     private static String cut(String text, int chars) {

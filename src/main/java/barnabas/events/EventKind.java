@@ -77,10 +77,14 @@ public enum EventKind {
     TOPIC_DELETED,
     PARTITIONS_ADDED,
     CONFIG_CHANGED,
+    /** A user has deleted the records of a partition below an offset. */
+    RECORDS_DELETED,
     /** The replicas of a partition begin to move to other brokers, or have arrived there. */
     REPLICAS_MOVED,
-    /** The balancer has moved the leadership of a partition (rule W13). */
+    /** The balancer (rule W13) or a user has moved the leadership of a partition. */
     LEADER_MOVED,
+    /** A user has kept a partition where it is, or has let the balancer move it again (rule W3). */
+    PLACEMENT_CHANGED,
     /** The balancer is going to even out loads, after {@code balance.settle} at the earliest (rule W7). */
     BALANCE_PLANNED,
     METADATA_VOTERS_CHANGED,
@@ -98,6 +102,13 @@ public enum EventKind {
      * members had their assignments.
      */
     REBALANCE,
+    GROUP_DELETED,
+    /** A client that is no member of the group has set where the group continues. */
+    OFFSETS_RESET,
+    /** A user has deleted offsets of a group in one topic. */
+    OFFSETS_DELETED,
+    /** A user has sent dead letters back to their share group (rule Q31). */
+    DEAD_LETTERS_REDELIVERED,
 
     /** A transaction was aborted because its producer did not end it in time. The duration is its age. */
     TRANSACTION_TIMED_OUT(true),

@@ -3,8 +3,12 @@ package barnabas.gateway;
 import barnabas.access.Login;
 import barnabas.access.Permissions;
 import barnabas.access.Session;
+import barnabas.events.ChangeEvents;
+import barnabas.events.Events;
+import barnabas.events.Requester;
 import barnabas.quota.Usage;
 import java.net.InetAddress;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -50,5 +54,15 @@ public record ApiRequest<Q extends ApiMessage>(
     /** What the client may do. */
     public Permissions permissions() {
         return session.permissions();
+    }
+
+    /** The client, as the events of its changes name it. */
+    public Requester requester() {
+        return Requester.of(permissions().client());
+    }
+
+    /** Reports the changes that this request makes without the controller. */
+    public ChangeEvents changes(Events auditLog) {
+        return new ChangeEvents(auditLog, requester(), ApiKeys.forId(body.apiKey()).name);
     }
 }

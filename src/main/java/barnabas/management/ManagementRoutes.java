@@ -77,7 +77,7 @@ final class ManagementRoutes extends AllDirectives {
      * sockets. The health checks do not wait for those threads.
      */
     CompletionStage<HttpResponse> answer(HttpRequest request) throws Exception {
-        if (!request.getUri().path().startsWith("/api/")) {
+        if (!request.getUri().path().startsWith("/api")) {
             return routes.apply(request);
         }
         return CompletableFuture.completedFuture(request)

@@ -31,7 +31,7 @@ final class BalancerConfigs {
         if (key.startsWith(PREFIX + "balance.") && !Settings.isOfBalancer(key)) {
             return Settings.ofFile().anyMatch(setting -> key.equals(PREFIX + setting.name()))
                     ? key + " can only be set in the configuration file."
-                    : key + " is not a setting. `kafka-configs --describe --all` lists those of a broker.";
+                    : key + " is not a setting. `barnabas cluster config` lists them.";
         }
         if (broker != null && Settings.isOfBalancer(key)) {
             return key + " can only be set for all brokers: use --entity-default.";

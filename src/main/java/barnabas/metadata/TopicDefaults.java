@@ -1,5 +1,11 @@
 package barnabas.metadata;
 
+import barnabas.config.BrokerConfigLayers;
+import barnabas.config.TopicRows;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
 /**
  * Defaults for topics that do not set these values.
  *
@@ -17,6 +23,21 @@ public record TopicDefaults(int partitions, int replicationFactor, int brokersEx
     int replicationFactor(MetadataImage image) {
         int usable = BalancePolicy.of(image).usable(image).size();
         return Math.min(replicationFactor, Math.max(usable, brokersExpected(image)));
+    }
+
+    /**
+     * A broker's settings as they are described to clients. Tools read the default replication factor there and create
+     * topics with it, so it is the one that a new topic would get now.
+     */
+    public BrokerConfigLayers describe(BrokerConfigLayers configured, MetadataImage image) {
+        int effective = replicationFactor(image);
+        if (effective == replicationFactor) {
+            return configured;
+        }
+        Map<String, String> node = new HashMap<>(configured.node());
+        node.put(
+                Objects.requireNonNull(TopicRows.DEFAULT_REPLICATION_FACTOR.brokerName()), Integer.toString(effective));
+        return new BrokerConfigLayers(configured.broker(), configured.cluster(), node);
     }
 
     /** A cluster that has given up voters does not wait for all the brokers that have formed it (rule W10). */

@@ -54,6 +54,12 @@ public final class FeatureLevel {
     /** Rising to this level shortens the segments of {@code __transaction_state}, so that coordinators load less. */
     public static final int SHORT_TRANSACTION_SEGMENTS = 5;
 
+    /** From this level on, requests between brokers and events say which user has asked for a change. */
+    public static final int REQUESTERS = 5;
+
+    /** From this level on, coordinators list their groups with lags, and leaders delete records for the management port. */
+    public static final int LAG_LISTS_AND_EMPTYING = 5;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 5;
 

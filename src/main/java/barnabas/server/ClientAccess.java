@@ -6,17 +6,16 @@ import barnabas.access.Authorizer;
 import barnabas.access.Client;
 import barnabas.access.KnownUsers;
 import barnabas.access.Permissions;
+import barnabas.events.AuditLog;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
-import barnabas.events.Printable;
+import barnabas.events.Requester;
 import barnabas.metadata.MetadataImage;
 import barnabas.quota.Usage;
 import barnabas.server.config.NodeConfig;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Who the clients of a broker are, what they may do, and how much: by its configuration file and by the cluster's metadata.
@@ -24,8 +23,6 @@ import org.slf4j.LoggerFactory;
  * @param authorizer reports what it refuses as events, and to the logger {@code barnabas.audit}
  */
 record ClientAccess(KnownUsers users, Authorizer authorizer, Usage usage) {
-    private static final Logger AUDIT = LoggerFactory.getLogger("barnabas.audit");
-
     /** @param image {@link MetadataImage#EMPTY} until the broker has read the metadata */
     static ClientAccess of(NodeConfig.Security security, Supplier<MetadataImage> image, Events events) {
         Supplier<Acls> acls = () -> acls(image.get());
@@ -59,12 +56,9 @@ record ClientAccess(KnownUsers users, Authorizer authorizer, Usage usage) {
                 + " on " + wanted.type() + " '" + wanted.name() + "'";
         Event event = Event.of(EventKind.ACCESS_DENIED, System.currentTimeMillis(), what + ": " + reason)
                 .with("request", request)
-                .with("address", client.address().getHostAddress());
+                .by(Requester.of(client));
         events.emit(event);
-        // Operators often give this logger an appender of their own, whose pattern prints any character.
-        AUDIT.info(
-                "{}",
-                Printable.of(what + " request=" + request + " address="
-                        + client.address().getHostAddress() + ": " + reason));
+        AuditLog.write(
+                what + " request=" + request + " address=" + client.address().getHostAddress() + ": " + reason);
     }
 }

@@ -179,7 +179,8 @@ final class KafkaListeners {
                         context.controller(),
                         config.transactions().partitions(),
                         config.transactions().replicationFactor())::create,
-                config.groups().heartbeatWaitClients())));
+                config.groups().heartbeatWaitClients(),
+                context.auditLog())));
         handlers.addAll(TransactionHandlers.create(transactions));
         handlers.add(new MetadataHandler(
                 context.metadata(),

@@ -5,6 +5,7 @@ import akka.actor.typed.DispatcherSelector;
 import barnabas.access.Authorizer;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ProduceGate;
+import barnabas.broker.RecordDeletion;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.Plans;
 import barnabas.broker.balance.RecentUsage;
@@ -15,12 +16,14 @@ import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.events.EventFilter;
 import barnabas.events.EventLog;
+import barnabas.events.Events;
 import barnabas.log.flush.FlushCounters;
 import barnabas.management.balance.BalanceApi;
 import barnabas.management.clients.ClientsApi;
 import barnabas.management.cluster.ClusterApi;
 import barnabas.management.configs.ConfigsApi;
 import barnabas.management.deadletters.DeadLettersApi;
+import barnabas.management.emptying.EmptyingApi;
 import barnabas.management.events.EventsApi;
 import barnabas.management.groups.GroupsApi;
 import barnabas.management.http.Subject;
@@ -31,6 +34,7 @@ import barnabas.management.metrics.QueueUsage;
 import barnabas.management.tiering.TieringApi;
 import barnabas.management.topics.TopicsApi;
 import barnabas.management.transactions.TransactionsApi;
+import barnabas.metadata.TopicDefaults;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
@@ -71,6 +75,8 @@ public record ManagementSubjects(
         ToIntFunction<TopicImage> minInSync,
         Duration transactionTimeoutMax,
         Map<String, String> nodeConfigs,
+        TopicDefaults topicDefaults,
+        Events auditLog,
         Authorizer.Mode authorization,
         Status status,
         Executor blocking) {
@@ -91,13 +97,18 @@ public record ManagementSubjects(
 
     public List<Subject> create() {
         return List.of(
-                new ClusterApi(cluster, usage, controller, voters, status::waitsFor, status::securityWarnings),
-                new TopicsApi(cluster, replicas, usage, controller, transfers),
-                new ConfigsApi(cluster, nodeConfigs, controller),
+                new ClusterApi(
+                        cluster, usage, controller, voters, status::waitsFor, status::securityWarnings, auditLog),
+                new TopicsApi(cluster, replicas, usage, controller, transfers, auditLog),
+                new ConfigsApi(cluster, nodeConfigs, topicDefaults, usage, controller),
                 new ClientsApi(cluster.metadata(), authorization),
                 new MessagesApi(cluster, replicas, gate, meters, system, blocking),
-                new GroupsApi(cluster, groups, replicas, shareLeaders, blocking),
-                new DeadLettersApi(cluster, shareLeaders, blocking),
+                new EmptyingApi(
+                        cluster,
+                        new RecordDeletion(cluster.self(), cluster.metadata(), replicas, nodeConfigs),
+                        auditLog),
+                new GroupsApi(cluster, groups, replicas, shareLeaders, auditLog, blocking),
+                new DeadLettersApi(cluster, shareLeaders, auditLog, blocking),
                 new TransactionsApi(cluster, transactions, replicas),
                 new EventsApi(cluster, events, system, blocking),
                 new LoadApi(cluster, groups, replicas, meters, status::clockDoubt, blocking),

@@ -91,6 +91,8 @@ final class NodeManagement implements ManagementSubjects.Status {
                         topic -> settings.of(topic).minInsyncReplicas(),
                         config.transactions().settings().timeoutMax(),
                         BrokerKeys.of(config),
+                        metadata.topicDefaults(),
+                        metadata.auditLog(),
                         config.security().authorization(),
                         this,
                         AkkaSettings.blocking(system))

@@ -19,6 +19,7 @@ import barnabas.controller.MetadataReplayer;
 import barnabas.controller.Registration;
 import barnabas.controller.RequestForwarder;
 import barnabas.controller.UnsupportedMetadataException;
+import barnabas.events.AuditLog;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.InternalTopics;
 import barnabas.metadata.TopicDefaults;
@@ -75,6 +76,18 @@ final class NodeMetadata {
         return ReplicaTargets.metadataVoters(cluster.image(), storage.founders());
     }
 
+    TopicDefaults topicDefaults() {
+        return new TopicDefaults(
+                config.topics().defaultPartitions(),
+                config.topics().defaultReplicationFactor(),
+                Math.max(1, config.voters().size()));
+    }
+
+    /** Takes the events of the changes that users make. */
+    AuditLog auditLog() {
+        return new AuditLog(storage.events(), () -> cluster.image().featureLevel());
+    }
+
     /** The first voters of a partition's log. */
     Membership initialVoters(PartitionId id) {
         return id.equals(PartitionId.METADATA)
@@ -94,23 +107,21 @@ final class NodeMetadata {
             BiFunction<ActorRef<Controller.Command>, LongConsumer, MetadataReplayer.Listener> followers) {
         ControllerSettings settings = new ControllerSettings(
                 config.brokerId(),
-                new TopicDefaults(
-                        config.topics().defaultPartitions(),
-                        config.topics().defaultReplicationFactor(),
-                        Math.max(1, config.voters().size())),
+                topicDefaults(),
                 new InternalTopics(
                         config.groups().offsetsPartitions(), config.groups().offsetsReplicationFactor()),
                 config.balance().initialMode(),
                 founders(),
                 brokerKeys,
                 cluster.features(),
-                storage.events());
+                auditLog());
         ActorRef<Controller.Command> controller = context.spawn(
                 Controller.create(settings, this::log, cluster.leaders()::isAlive, Clock.systemUTC(), System::nanoTime),
                 CONTROLLER);
         ControllerApi client = new ControllerClient(
                 context.spawn(RequestForwarder.create(this::controllerLocation, applied::get), "controller-requests"),
-                cluster.scheduler());
+                cluster.scheduler(),
+                () -> cluster.image().featureLevel());
         context.spawn(
                 MetadataReplayer.create(
                         this::log, config.metadataSnapshotBytes(), followers.apply(controller, applied::set)),

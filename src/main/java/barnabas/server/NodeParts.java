@@ -510,6 +510,8 @@ final class NodeParts {
                 this::metadataVoters,
                 features,
                 brokerKeys,
+                metadata.topicDefaults(),
+                metadata.auditLog(),
                 storage.directory().root(),
                 blocking);
     }

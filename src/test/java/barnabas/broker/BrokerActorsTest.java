@@ -91,7 +91,8 @@ class BrokerActorsTest {
         actorsOfTwo = new BrokerActors(two.system(), TWO);
         controller = new ControllerClient(
                 two.spawn(RequestForwarder.create(BrokerActorsTest::location, APPLIED::get), "controller-requests"),
-                two.scheduler());
+                two.scheduler(),
+                () -> FeatureLevel.NEWEST);
         Awaitility.await("the second broker finds the controller").atMost(SOON).until(() -> location() != null);
         Outcome registered = get(controller.registerBroker(
                 "castle", new BrokerImage(TWO, 1, new Uuid(0, 2), "127.0.0.1", 9092, null), SOON));

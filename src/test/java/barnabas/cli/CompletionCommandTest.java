@@ -30,7 +30,7 @@ class CompletionCommandTest {
         String script = script(CompletionCommand.Shell.ZSH);
         assertThat(script)
                 .startsWith("#compdef barnabas\n")
-                .contains("'topic:Create, list, describe, replicate and delete topics'")
+                .contains("'topic:Create, list, describe, configure, replicate, empty and delete topics'")
                 .contains("'(-p --partitions)'{-p+,--partitions=}'[Number of partitions]:N:()'")
                 .contains("'1:bash|zsh:(bash zsh)'");
         Path zsh = Path.of("/usr/bin/zsh");

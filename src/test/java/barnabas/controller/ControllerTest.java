@@ -355,7 +355,8 @@ class ControllerTest {
                                         new BrokerImage(new BrokerId(2), 1, new Uuid(0, 2), "127.0.0.1", 9093, null),
                                         0),
                                 SOON,
-                                replyTo),
+                                replyTo,
+                                null),
                         SOON,
                         KIT.scheduler())
                 .toCompletableFuture()
@@ -461,7 +462,8 @@ class ControllerTest {
                 .tell(new Controller.Ask(
                         new ControllerRequest.CreateTopics(List.of(NewTopic.withDefaults(topic)), false),
                         SOON,
-                        replyTo.ref()));
+                        replyTo.ref(),
+                        null));
     }
 
     private static Errors refusal(TestProbe<Controller.Answer> answers) {
@@ -611,7 +613,7 @@ class ControllerTest {
         ActorRef<RequestForwarder.Command> forwarder =
                 KIT.spawn(RequestForwarder.create(() -> location(controller), () -> behind.get() ? -1 : applied.get()));
         started.add(forwarder);
-        ControllerApi client = new ControllerClient(forwarder, KIT.scheduler());
+        ControllerApi client = new ControllerClient(forwarder, KIT.scheduler(), () -> FeatureLevel.NEWEST);
         CompletableFuture<Void> registered = new CompletableFuture<>();
         registration.set(registered);
         started.add(KIT.spawn(Registration.create(client, clusterId, self, permission, registered)));

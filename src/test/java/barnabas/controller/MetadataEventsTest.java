@@ -24,6 +24,7 @@ class MetadataEventsTest {
     void aConfigurationChangeOfAGroupIsReportedForTheGroup() {
         List<Event> events = MetadataEvents.changes(
                 new ControllerRequest.ChangeConfigs(List.of(), false),
+                null,
                 List.of(new GroupConfigChanged("billing", Map.of("consumer.session.timeout.ms", "50000"))),
                 MetadataImage.EMPTY,
                 7);
@@ -54,18 +55,19 @@ class MetadataEventsTest {
                 new BalancerMoves(image, brokers(1)).decide(moves).records();
         MetadataRecord ended = new MetadataRecord.PartitionReassigned(id, 1, brokers(3, 2), List.of(), List.of());
 
-        assertThat(MetadataEvents.changes(new ControllerRequest.MoveReplicas(moves), records, image, 7))
+        assertThat(MetadataEvents.changes(new ControllerRequest.MoveReplicas(moves), null, records, image, 7))
                 .extracting(Event::kind, Event::cause)
                 .containsExactly(
                         tuple(EventKind.REPLICAS_MOVED, "replica-count: broker 3 has 0"),
                         tuple(EventKind.METADATA_VOTERS_CHANGED, "broker-gone: for long"));
-        assertThat(MetadataEvents.changes(new ControllerRequest.MoveReplicas(moves), records, image, 7)
+        assertThat(MetadataEvents.changes(new ControllerRequest.MoveReplicas(moves), null, records, image, 7)
                         .get(0)
                         .details())
                 .containsEntry("from", "[1, 2]")
                 .containsEntry("target", "[3, 2]");
         assertThat(MetadataEvents.changes(
                         new ControllerRequest.EndReassignments(List.of()),
+                        null,
                         List.of(ended),
                         image.replay(records.get(1)),
                         8))

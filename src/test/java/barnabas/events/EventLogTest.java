@@ -119,13 +119,15 @@ class EventLogTest {
             log.emit(elected(2));
             await(log, 4);
 
-            assertThat(sequences(log, new EventFilter("orders", 1, null, Set.of(), 0, -1, 10)))
+            assertThat(sequences(log, new EventFilter("orders", 1, null, null, Set.of(), 0, -1, 10)))
                     .containsExactly(1L, 3L);
-            assertThat(sequences(log, new EventFilter("orders", -1, null, Set.of(EventKind.LEADER_ELECTED), 0, -1, 10)))
+            assertThat(sequences(
+                            log,
+                            new EventFilter("orders", -1, null, null, Set.of(EventKind.LEADER_ELECTED), 0, -1, 10)))
                     .containsExactly(1L, 4L);
-            assertThat(sequences(log, new EventFilter(null, -1, "kitchen", Set.of(), 0, -1, 10)))
+            assertThat(sequences(log, new EventFilter(null, -1, "kitchen", null, Set.of(), 0, -1, 10)))
                     .containsExactly(2L);
-            assertThat(sequences(log, new EventFilter(null, -1, null, Set.of(), 5001, -1, 10)))
+            assertThat(sequences(log, new EventFilter(null, -1, null, null, Set.of(), 5001, -1, 10)))
                     .containsExactly(3L);
             assertThat(sequences(log, EventFilter.last(1))).containsExactly(4L);
         }
@@ -167,7 +169,7 @@ class EventLogTest {
                 log.emit(elected(2));
             }
             goOn.countDown();
-            EventFilter lost = new EventFilter(null, -1, null, Set.of(EventKind.EVENTS_LOST), 0, -1, 10);
+            EventFilter lost = new EventFilter(null, -1, null, null, Set.of(EventKind.EVENTS_LOST), 0, -1, 10);
             Awaitility.await("the loss is reported")
                     .until(() -> !log.find(lost).events().isEmpty());
 

@@ -3,6 +3,7 @@ package barnabas.gateway;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.controller.ControllerApi;
+import barnabas.events.Requester;
 import barnabas.metadata.AccessChange;
 import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
@@ -161,5 +162,10 @@ public final class FakeController implements ControllerApi {
     @Override
     public CompletionStage<Outcome> removeBroker(BrokerId broker, Duration timeout) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public ControllerApi onBehalfOf(Requester requester) {
+        return this;
     }
 }

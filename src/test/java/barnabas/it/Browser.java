@@ -20,6 +20,7 @@ import java.util.logging.Logger;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -34,7 +35,7 @@ public final class Browser implements AutoCloseable {
     private static final String SCREENSHOTS = System.getProperty("console.screenshots", "");
     private static final int DESK_WIDTH = 1280;
     private static final int DESK_HEIGHT = 900;
-    private static final int PHONE_WIDTH = 390;
+    private static final int PHONE_WIDTH = 375;
     private static final int PHONE_HEIGHT = 844;
 
     /** Selenium warns about each Chromium that is newer than itself, because of features that are not used here. */
@@ -116,6 +117,37 @@ public final class Browser implements AutoCloseable {
     /** Opens a page, and returns when it is loaded with its files. */
     public void open(String url) {
         driver.get(url);
+    }
+
+    /** Opens a page in a new tab, which hides the former one, or in a new window, which does not. Returns its handle. */
+    public String open(WindowType type, String url) {
+        driver.switchTo().newWindow(type).get(url);
+        return driver.getWindowHandle();
+    }
+
+    /** The handle of the present tab. */
+    public String tab() {
+        return driver.getWindowHandle();
+    }
+
+    public void switchTo(String tab) {
+        driver.switchTo().window(tab);
+    }
+
+    /** Closes all other tabs. */
+    public void keepOnly(String tab) {
+        for (String other : driver.getWindowHandles()) {
+            if (!other.equals(tab)) {
+                driver.switchTo().window(other).close();
+            }
+        }
+        switchTo(tab);
+    }
+
+    /** Whether the page gets new events or messages. */
+    public boolean hasOpenStream() {
+        return ask("document.querySelector('[data-stream][data-open]') !== null")
+                .equals(true);
     }
 
     public String title() {

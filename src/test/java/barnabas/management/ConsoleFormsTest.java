@@ -156,6 +156,19 @@ class ConsoleFormsTest extends ManagementTestBase {
     }
 
     @Test
+    void numbersAndTimesCanBePastedAsThePagesShowThem() {
+        assertThat(page(seek("to=offset&at=2,950"), 200)
+                        .select(".plan tbody tr")
+                        .text())
+                .startsWith("orders-0 40 90");
+        assertThat(page(seek("to=time&at=1970-01-01+00:00:00.077"), 200)
+                        .select(".plan tbody tr")
+                        .text())
+                .startsWith("orders-0 40 77");
+        assertThat(refusal(seek("to=offset&at=2,95"), 400)).contains("'2,95' is not");
+    }
+
+    @Test
     void confirmingThePlanChangesTheOffsets() {
         Document plan = page(seek("to=offset&at=20&topic=orders&partition=0"), 200);
         Element form = plan.select("form.confirm").first();
@@ -228,6 +241,8 @@ class ConsoleFormsTest extends ManagementTestBase {
                 "/new-topic",
                 "/topics/orders/settings",
                 "/topics/orders/partitions",
+                "/topics/orders/empty",
+                "/topics/orders/messages/0/10",
                 "/topics/orders/delete",
                 "/groups/kitchen/settings",
                 "/groups/kitchen/delete"

@@ -186,7 +186,7 @@ class ConsolePagesTest extends ManagementTestBase {
                 List.of(new GroupViews.GroupRebalance("a member joined", "m-1", 1000, 12, 3)),
                 null));
 
-        assertThat(page("/groups").select("tbody tr").eachText()).containsExactly("kitchen ✓ Stable classic 1");
+        assertThat(page("/groups").select("tbody tr").eachText()).containsExactly("kitchen – – ✓ Stable 1 classic");
         Document page = page("/groups/kitchen");
         assertThat(page.select("#lag + .wide tbody tr").text()).startsWith("orders-0 7");
         assertThat(page.select("#members + .wide tbody tr").text()).contains("m-1 cook", "orders-0");
@@ -205,7 +205,8 @@ class ConsolePagesTest extends ManagementTestBase {
                 .onMessage(GroupsResponder.ListGroups.class, list -> {
                     list.replyTo()
                             .tell(new GroupsResponder.Listed(new GroupViews.Groups(
-                                    List.of(new GroupViews.GroupSummary(group.name(), group.type(), group.state(), 1)),
+                                    List.of(GroupViews.GroupSummary.withoutLag(
+                                            group.name(), group.type(), group.state(), 1)),
                                     false,
                                     null)));
                     return Behaviors.same();
@@ -330,7 +331,7 @@ class ConsolePagesTest extends ManagementTestBase {
 
     private void serveMany(int count) {
         List<GroupViews.GroupSummary> groups = IntStream.range(0, count)
-                .mapToObj(i -> new GroupViews.GroupSummary("group-%03d".formatted(i), "classic", "Stable", 2))
+                .mapToObj(i -> GroupViews.GroupSummary.withoutLag("group-%03d".formatted(i), "classic", "Stable", 2))
                 .toList();
         Behavior<GroupsResponder.Command> responder = Behaviors.receive(GroupsResponder.Command.class)
                 .onMessage(GroupsResponder.ListGroups.class, list -> {

@@ -55,14 +55,16 @@ class ConsoleTasksTest {
         broker.node.controller = (ControllerApi) Proxy.newProxyInstance(
                 ConsoleTasksTest.class.getClassLoader(),
                 new Class<?>[] {ControllerApi.class},
-                (proxy, method, arguments) ->
-                        CompletableFuture.completedFuture(decide((ConfigChanges) ((List<?>) arguments[0]).get(0))));
+                (proxy, method, arguments) -> method.getName().equals("onBehalfOf")
+                        ? proxy
+                        : CompletableFuture.completedFuture(
+                                decide((ConfigChanges) ((List<?>) arguments[0]).get(0), (boolean) arguments[1])));
     }
 
-    private static List<Outcome> decide(ConfigChanges changes) {
+    private static List<Outcome> decide(ConfigChanges changes, boolean validateOnly) {
         Decision<List<Outcome>> decision = new ConfigUpdates(
                         broker.node.metadata.image(), Map.of(), id -> OptionalInt.empty())
-                .decide(List.of(changes), false);
+                .decide(List.of(changes), validateOnly);
         decision.records().forEach(ConsoleTasksTest::apply);
         return decision.answer();
     }
@@ -79,7 +81,7 @@ class ConsoleTasksTest {
     @BeforeEach
     void reset() {
         broker.reset();
-        decide(new ConfigChanges(ConfigChanges.Target.TOPIC, "orders", List.of(), true));
+        decide(new ConfigChanges(ConfigChanges.Target.TOPIC, "orders", List.of(), true), false);
     }
 
     private static Map<String, String> configs() {
@@ -181,6 +183,7 @@ class ConsoleTasksTest {
                 .containsExactly(
                         "anna needs an ACL for DESCRIBE_CONFIGS on TOPIC 'orders'.",
                         "anna needs an ACL for ALTER on TOPIC 'orders'.",
+                        "anna needs an ACL for DELETE on TOPIC 'orders'.",
                         "anna needs an ACL for DELETE on TOPIC 'orders'.");
         assertThat(page(ANNA, SETTINGS).select("form")).isEmpty();
 

@@ -111,6 +111,7 @@ class RoutePermissionsTest {
                         "GET /api/topic-defaults",
                         "GET /api/groups",
                         "GET /api/transactions",
+                        "GET /api",
                         "GET /api/openapi.json");
     }
 
@@ -160,6 +161,15 @@ class RoutePermissionsTest {
                 "POST, /api/topics/a/partitions, ALTER on TOPIC 'a'",
                 "GET, /api/groups/a/configs, DESCRIBE_CONFIGS on GROUP 'a'",
                 "POST, /api/groups/a/configs, ALTER_CONFIGS on GROUP 'a'",
+                "POST, /api/topics/a/empty, DELETE on TOPIC 'a'",
+                "GET, /api/topics/a/messages/download, READ on TOPIC 'a'",
+                "GET, /api/groups?topic=a, DESCRIBE on TOPIC 'a'",
+                "GET, /api/groups/a/dead-letters, DESCRIBE on GROUP 'a'",
+                "GET, /api/groups/~.., DESCRIBE on GROUP '..'",
+                "GET, /api/groups/~~., DESCRIBE on GROUP '~.'",
+                "GET, /api/groups/~a, DESCRIBE on GROUP '~a'",
+                "GET, /api/cluster/configs, DESCRIBE_CONFIGS on the cluster",
+                "POST, /api/cluster/configs, ALTER_CONFIGS on the cluster",
                 "GET, /api/users, DESCRIBE on the cluster",
                 "GET, /api/acls, DESCRIBE on the cluster",
                 "GET, /api/quotas, DESCRIBE_CONFIGS on the cluster",

@@ -30,6 +30,7 @@ import barnabas.management.access.Tls;
 import barnabas.management.access.Visitors;
 import barnabas.management.http.Subject;
 import barnabas.management.metrics.QueueUsage;
+import barnabas.metadata.TopicDefaults;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import barnabas.server.ManagementSubjects;
@@ -76,6 +77,9 @@ public final class TestNode implements AutoCloseable {
     public final FakePlans plans = new FakePlans();
     /** What the brokers report of their usage. The others are silent. */
     final Map<BrokerId, UsageReport> usage = new ConcurrentHashMap<>();
+
+    /** The events of the changes that have not passed the controller. */
+    public final List<Event> changes = new CopyOnWriteArrayList<>();
 
     volatile boolean serving = true;
     volatile @Nullable String waitsFor;
@@ -134,6 +138,8 @@ public final class TestNode implements AutoCloseable {
                         topic -> 1,
                         Duration.ofMinutes(15),
                         Map.of("log.retention.ms", "259200000"),
+                        new TopicDefaults(1, 3, 1),
+                        changes::add,
                         Authorizer.Mode.ON,
                         new Status(),
                         system.executionContext())

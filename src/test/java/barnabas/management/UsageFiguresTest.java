@@ -92,7 +92,7 @@ class UsageFiguresTest extends ManagementTestBase {
     @Test
     void theConsoleShowsTheFigures() {
         assertThat(page("/topics").select("tbody .number").eachText())
-                .containsExactly("2", "2", "3,000", "3.0 KiB", "30 B/s", "60 B/s");
+                .containsExactly("3.0 KiB", "30 B/s", "60 B/s", "3,000", "2", "2");
         Document topic = page("/topics/orders");
         assertThat(topic.select(".figures dd").eachText()).containsExactly("3,000", "3.0 KiB", "30 B/s", "60 B/s");
         assertThat(topic.select("#partitions tbody tr").last().text()).endsWith("2,000 2.0 KiB 20 B/s 40 B/s");

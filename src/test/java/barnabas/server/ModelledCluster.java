@@ -194,7 +194,7 @@ final class ModelledCluster implements AutoCloseable {
                 .until(
                         () -> AskPattern.<Controller.Command, Controller.Answer>ask(
                                         controller,
-                                        replyTo -> new Controller.Ask(request, TIMEOUT, replyTo),
+                                        replyTo -> new Controller.Ask(request, TIMEOUT, replyTo, null),
                                         TIMEOUT,
                                         system.scheduler())
                                 .toCompletableFuture()

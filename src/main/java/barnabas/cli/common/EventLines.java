@@ -125,6 +125,8 @@ public final class EventLines {
             case LEADER_MOVED -> "its leadership has moved" + from("broker ", details) + " to broker "
                     + removeDetail(details, "to");
             case BALANCE_PLANNED -> "plans " + removeDetail(details, "moves") + " moves to even out loads";
+            case RECORDS_DELETED -> "deleted the records before offset " + removeDetail(details, "before");
+            case OFFSETS_RESET -> "set the offsets to " + removeDetail(details, "offsets");
             case REQUEST_REFUSED -> "refused" + times(details);
             case CONNECTION_REFUSED -> "refused a connection" + times(details);
             case ACCESS_DENIED -> "denied access" + times(details);

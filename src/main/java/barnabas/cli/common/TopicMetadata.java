@@ -5,9 +5,12 @@ import barnabas.model.StartPosition;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Requests metadata of topics and waits for the responses. Used by one thread. */
@@ -32,9 +35,7 @@ public final class TopicMetadata {
     public Set<TopicPartition> require(String topic, @Nullable Integer only) throws InterruptedException {
         List<PartitionInfo> partitions = Streams.await(client.getPartitionsFor(topic));
         if (partitions.isEmpty()) {
-            throw CommandFailure.failed("Topic '" + topic
-                    + "' does not exist: `barnabas topic list` shows all topics, `barnabas topic create " + topic
-                    + "` creates it.");
+            throw unknown(topic);
         }
         if (only != null) {
             requirePartition(topic, only, partitions.size());
@@ -45,13 +46,31 @@ public final class TopicMetadata {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    private static CommandFailure unknown(String topic) {
+        return CommandFailure.failed("Topic '" + topic
+                + "' does not exist: `barnabas topic list` shows all topics, `barnabas topic create " + topic
+                + "` creates it.");
+    }
+
+    /** Waits for the response to a request about one topic, and says what to do if the topic does not exist. */
+    public static <T> T await(String topic, Future<T> response) throws InterruptedException, ExecutionException {
+        try {
+            return response.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof UnknownTopicOrPartitionException) {
+                throw unknown(topic);
+            }
+            throw e;
+        }
+    }
+
     /**
      * Checks a partition that the user has named.
      *
      * @throws CommandFailure if the topic has no such partition
      */
     public static void requirePartition(String topic, int partition, int count) {
-        if (partition >= count) {
+        if (partition < 0 || partition >= count) {
             throw CommandFailure.failed("Topic '" + topic + "' has no partition " + partition
                     + (count == 1 ? ", only partition 0." : ", only 0 to " + (count - 1) + "."));
         }

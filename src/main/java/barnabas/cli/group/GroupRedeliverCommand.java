@@ -7,9 +7,8 @@ import barnabas.cli.common.ManagementOptions;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.management.deadletters.DeadLetterViews.SentBack;
+import barnabas.management.http.PathNames;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -95,8 +94,7 @@ final class GroupRedeliverCommand extends Subcommand {
 
     private void request(long most) throws InterruptedException {
         ManagementAddress.Answer answer = management.post(
-                "/api/groups/"
-                        + URLEncoder.encode(group, StandardCharsets.UTF_8).replace("+", "%20") + "/redeliver",
+                "/api/groups/" + PathNames.encode(group) + "/redeliver",
                 "{\"max\":" + most + ",\"dryRun\":" + dryRun + "}");
         if (answer.error() != null) {
             throw CommandFailure.failed(answer.error());

@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  barnabas events --since 10m",
             "  barnabas events --topic orders --kind leader-elected,leader-resigned",
+            "  barnabas events --by anna",
             "  barnabas events --follow"
         })
 public final class EventsCommand extends Subcommand {
@@ -43,6 +44,9 @@ public final class EventsCommand extends Subcommand {
 
     @Option(names = "--group", paramLabel = "GROUP", description = "Only events of this consumer group")
     private @Nullable String group;
+
+    @Option(names = "--by", paramLabel = "USER", description = "Only the changes and refusals of this user")
+    private @Nullable String by;
 
     @Option(names = "--kind", paramLabel = "KIND", description = "Only events of these kinds, separated by commas")
     private @Nullable String kind;
@@ -78,6 +82,7 @@ public final class EventsCommand extends Subcommand {
         EventQuery query = new EventQuery()
                 .with("topic", topic)
                 .with("group", group)
+                .with("user", by)
                 .with("kind", kind)
                 .with("broker", broker)
                 .with("since", since == null ? null : since(since, Instant.now()));

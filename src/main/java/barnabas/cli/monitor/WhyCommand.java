@@ -12,6 +12,7 @@ import barnabas.management.doctor.ApiReader;
 import barnabas.management.doctor.QueueLosses;
 import barnabas.management.doctor.QueueState;
 import barnabas.management.doctor.StuckQueue;
+import barnabas.management.http.PathNames;
 import barnabas.model.ShareWait;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -95,7 +96,7 @@ public final class WhyCommand extends Subcommand {
 
     /** The topics that its members read, and those of its offsets. */
     private List<String> topicsOfGroup() throws InterruptedException {
-        String name = URLEncoder.encode(group, StandardCharsets.UTF_8).replace("+", "%20");
+        String name = PathNames.encode(group);
         return management.get("/api/groups/" + name).body().findValuesAsText("topic");
     }
 

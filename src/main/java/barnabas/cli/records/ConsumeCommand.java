@@ -9,6 +9,7 @@ import barnabas.cli.common.Terminal;
 import barnabas.cli.common.TopicMetadata;
 import barnabas.client.AutoSubscription;
 import barnabas.client.Subscriptions;
+import barnabas.management.messages.RecordJson;
 import barnabas.model.StartPosition;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

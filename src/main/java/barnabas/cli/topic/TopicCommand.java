@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code barnabas topic}: the commands for topics. */
-@Command(name = "topic", description = "Create, list, describe, replicate and delete topics.")
+@Command(name = "topic", description = "Create, list, describe, configure, replicate, empty and delete topics.")
 public final class TopicCommand extends CommandFamily {
     public static CommandLine create(Terminal terminal) {
         return new TopicCommand()
@@ -14,7 +14,9 @@ public final class TopicCommand extends CommandFamily {
                         new TopicCreateCommand(terminal),
                         new TopicListCommand(terminal),
                         new TopicDescribeCommand(terminal),
+                        new TopicConfigCommand(terminal),
                         new TopicReplicateCommand(terminal),
+                        new TopicEmptyCommand(terminal),
                         new TopicDeleteCommand(terminal));
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.cli.topic;
 
 import barnabas.cli.common.CommandFailure;
+import barnabas.cli.common.ConfigCommand;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  barnabas topic create orders",
-            "  barnabas topic create orders --partitions 12 --replication-factor 3 --config retention.ms=86400000"
+            "  barnabas topic create orders --partitions 12 --replication-factor 3 --config retention.ms=1d"
         })
 final class TopicCreateCommand extends KafkaCommand {
     /** With two replicas, a majority needs both. */
@@ -63,11 +64,12 @@ final class TopicCreateCommand extends KafkaCommand {
     public Integer call() throws Exception {
         requirePositive("--partitions", partitions);
         requirePositive("--replication-factor", replicationFactor);
+        Map<String, String> settings = ConfigCommand.withoutUnits(configs);
         try (Admin admin = connection.admin()) {
             CreateTopicsResult created = admin.createTopics(topics.stream()
                     .map(topic -> new NewTopic(
                                     topic, Optional.ofNullable(partitions), Optional.ofNullable(replicationFactor))
-                            .configs(configs))
+                            .configs(settings))
                     .toList());
             int exitCode = TopicResults.report(terminal, topics, "created", created.values()::get);
             if (exitCode == 0 && hasTwoReplicas(created)) {

@@ -63,11 +63,11 @@ final class AclHandlers {
                 new Handler<DeleteAclsRequestData, DeleteAclsResponseData>(ApiKeys.DELETE_ACLS, acls::delete));
     }
 
-    private record Handler<Q extends ApiMessage, A extends ApiMessage>(ApiKeys api, BiConsumer<Q, Reply<A>> action)
-            implements ApiHandler<Q, A> {
+    private record Handler<Q extends ApiMessage, A extends ApiMessage>(
+            ApiKeys api, BiConsumer<ApiRequest<Q>, Reply<A>> action) implements ApiHandler<Q, A> {
         @Override
         public void handle(ApiRequest<Q> request, Reply<A> reply) {
-            action.accept(request.body(), reply);
+            action.accept(request, reply);
         }
     }
 
@@ -75,7 +75,8 @@ final class AclHandlers {
         return context.authorization() == Authorizer.Mode.OFF;
     }
 
-    private void describe(DescribeAclsRequestData asked, Reply<DescribeAclsResponseData> reply) {
+    private void describe(ApiRequest<DescribeAclsRequestData> request, Reply<DescribeAclsResponseData> reply) {
+        DescribeAclsRequestData asked = request.body();
         if (isDisabled()) {
             reply.send(new DescribeAclsResponseData().setErrorCode(DISABLED).setErrorMessage(DISABLED_MESSAGE));
             return;
@@ -111,7 +112,8 @@ final class AclHandlers {
                 .toList();
     }
 
-    private void create(CreateAclsRequestData asked, Reply<CreateAclsResponseData> reply) {
+    private void create(ApiRequest<CreateAclsRequestData> request, Reply<CreateAclsResponseData> reply) {
+        CreateAclsRequestData asked = request.body();
         if (isDisabled()) {
             reply.send(new CreateAclsResponseData()
                     .setResults(asked.creations().stream()
@@ -123,7 +125,7 @@ final class AclHandlers {
                 .<AccessChange>map(creation -> new AccessChange.CreateAcl(acl(creation)))
                 .toList();
         Answers.send(
-                context.controller().changeAccess(changes, TIMEOUT),
+                context.controllerFor(request).changeAccess(changes, TIMEOUT),
                 outcomes -> new CreateAclsResponseData()
                         .setResults(outcomes.stream().map(AclHandlers::result).toList()),
                 reply);
@@ -145,7 +147,8 @@ final class AclHandlers {
         return new AclCreationResult().setErrorCode(outcome.error().code()).setErrorMessage(outcome.message());
     }
 
-    private void delete(DeleteAclsRequestData asked, Reply<DeleteAclsResponseData> reply) {
+    private void delete(ApiRequest<DeleteAclsRequestData> request, Reply<DeleteAclsResponseData> reply) {
+        DeleteAclsRequestData asked = request.body();
         if (isDisabled()) {
             reply.send(new DeleteAclsResponseData()
                     .setFilterResults(asked.filters().stream()
@@ -166,7 +169,7 @@ final class AclHandlers {
                     }
                     return changes.size() > DELETED_MAX
                             ? CompletableFuture.completedFuture(tooManyResponse(asked))
-                            : context.controller()
+                            : context.controllerFor(request)
                                     .changeAccess(changes, TIMEOUT)
                                     .thenApply(outcomes -> deletionResponse(found, outcomes));
                 }),

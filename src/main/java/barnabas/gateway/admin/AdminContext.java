@@ -7,9 +7,12 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.Transfers;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.controller.ControllerApi;
+import barnabas.events.Events;
+import barnabas.gateway.ApiRequest;
 import barnabas.gateway.LeaderWaits;
 import barnabas.metadata.FeatureSupport;
 import barnabas.metadata.MetadataImage;
+import barnabas.metadata.TopicDefaults;
 import barnabas.model.BrokerId;
 import barnabas.quota.Usage;
 import java.nio.file.Path;
@@ -28,6 +31,7 @@ import java.util.function.Supplier;
  * @param metadataVoters the voters of the metadata log
  * @param features the features that the brokers support
  * @param nodeConfigs the settings of the configuration file, under Kafka's names
+ * @param auditLog takes the events of the changes that do not pass the controller
  * @param dataDirectory the data directory of this broker
  * @param blocking runs tasks that may wait for the disk
  */
@@ -44,6 +48,8 @@ public record AdminContext(
         Supplier<Set<BrokerId>> metadataVoters,
         FeatureSupport features,
         Map<String, String> nodeConfigs,
+        TopicDefaults topicDefaults,
+        Events auditLog,
         Path dataDirectory,
         Executor blocking) {
     public AdminContext {
@@ -56,6 +62,11 @@ public record AdminContext(
      */
     CompletionStage<?> awaitCurrentMetadata() {
         return controller.catchUp(metadata.image().featureLevel(), Duration.ofSeconds(1));
+    }
+
+    /** The controller, for the changes that this request asks for. */
+    ControllerApi controllerFor(ApiRequest<?> request) {
+        return controller.onBehalfOf(request.requester());
     }
 
     BrokerConfigLayers brokerConfigs(MetadataImage image) {

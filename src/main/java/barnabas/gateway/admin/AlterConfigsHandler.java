@@ -56,7 +56,7 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, A
             return;
         }
         Answers.send(
-                context.controller()
+                context.controllerFor(request)
                         .changeConfigs(changes, request.body().validateOnly(), IncrementalAlterConfigsHandler.TIMEOUT),
                 outcomes -> {
                     for (int i = 0; i < asked.size(); i++) {

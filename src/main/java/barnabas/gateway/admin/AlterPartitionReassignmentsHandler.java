@@ -69,7 +69,7 @@ final class AlterPartitionReassignmentsHandler
             return;
         }
         Answers.send(
-                context.controller()
+                context.controllerFor(request)
                         .alterReassignments(
                                 asked,
                                 body.allowReplicationFactorChange(),

@@ -2,6 +2,7 @@ package barnabas.gateway.admin;
 
 import static org.apache.kafka.common.config.LogLevelConfig.VALID_LOG_LEVELS;
 
+import barnabas.events.ChangeEvents;
 import barnabas.logging.LoggerLevels;
 import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
@@ -45,7 +46,7 @@ final class BrokerLoggers {
     }
 
     /** Changes all levels that {@code resource} names, or none if one of them is refused. */
-    Outcome alter(AlterConfigsResource resource, boolean validateOnly) {
+    Outcome alter(AlterConfigsResource resource, boolean validateOnly, ChangeEvents changes) {
         Outcome outcome = validateBroker(resource.resourceName());
         Set<String> existing = levels.effective().keySet();
         Set<String> seen = new TreeSet<>();
@@ -58,6 +59,7 @@ final class BrokerLoggers {
         }
         if (outcome.succeeded() && !validateOnly) {
             resource.configs().forEach(logger -> levels.set(logger.name(), level(logger)));
+            changes.logLevelsChanged(seen);
         }
         return outcome;
     }

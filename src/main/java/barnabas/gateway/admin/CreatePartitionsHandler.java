@@ -71,7 +71,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
             return;
         }
         Answers.send(
-                context.controller()
+                context.controllerFor(request)
                         .createPartitions(topics, body.validateOnly(), RequestTimeouts.ofMetadata(body.timeoutMs())),
                 outcomes -> {
                     for (int i = 0; i < topics.size(); i++) {

@@ -78,7 +78,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         }
         Duration timeout = RequestTimeouts.ofMetadata(body.timeoutMs());
         Answers.send(
-                context.controller()
+                context.controllerFor(request)
                         .createTopics(topics, body.validateOnly(), timeout)
                         .thenApply(quota::onOutcome)
                         .thenCompose(created -> context.leaderWaits().await(created, timeout)),

@@ -1,22 +1,21 @@
 package barnabas.gateway.admin;
 
-import barnabas.config.TopicConfigs;
-import barnabas.config.TopicSettings;
+import barnabas.broker.RecordDeletion;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
 import barnabas.gateway.RequestTimeouts;
+import barnabas.gateway.RoutineAdvances;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
-import barnabas.partition.Replica;
 import barnabas.partition.Replica.DeletedRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
@@ -25,19 +24,20 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPa
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /** Handles DeleteRecords: moves the log starts of partitions that this broker leads. */
 final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData, DeleteRecordsResponseData> {
-    /** In a request, this offset means the high watermark. */
-    private static final long HIGH_WATERMARK = -1;
-
-    private static final long NO_LOW_WATERMARK = -1;
+    /** Kafka Streams deletes what it has processed from such topics, by default twice a minute. */
+    private static final String REPARTITION_SUFFIX = "-repartition";
 
     private final AdminContext context;
+    private final RecordDeletion deletion;
+    private final RoutineAdvances purges = new RoutineAdvances();
 
     DeleteRecordsHandler(AdminContext context) {
         this.context = context;
+        this.deletion =
+                new RecordDeletion(context.self(), context.metadata(), context.replicas(), context.nodeConfigs());
     }
 
     @Override
@@ -60,8 +60,9 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
                 result.partitions().add(one);
                 int timeoutMs = RequestTimeouts.ofPartitionMs(
                         request.body().timeoutMs(), image.isReplicated(topic.name(), partition.partitionIndex()));
-                pending.add(delete(image, topic.name(), partition)
-                        .completeOnTimeout(refused(Errors.REQUEST_TIMED_OUT), timeoutMs, TimeUnit.MILLISECONDS)
+                pending.add(delete(request, image, topic.name(), partition)
+                        .completeOnTimeout(
+                                RecordDeletion.refused(Errors.REQUEST_TIMED_OUT), timeoutMs, TimeUnit.MILLISECONDS)
                         .thenAccept(deleted ->
                                 one.setErrorCode(deleted.error().code()).setLowWatermark(deleted.lowWatermark())));
             }
@@ -70,37 +71,21 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
     }
 
     private CompletableFuture<DeletedRecords> delete(
-            MetadataImage image, String topicName, DeleteRecordsPartition asked) {
-        TopicImage topic = image.topic(topicName);
-        Errors refusal = refusal(image, topicName, topic, asked);
-        if (refusal != Errors.NONE || topic == null) {
-            return CompletableFuture.completedFuture(refused(refusal));
-        }
-        Replica replica = context.replicas().find(new PartitionId(topicName, asked.partitionIndex(), topic.id()));
-        if (replica == null) {
-            return CompletableFuture.completedFuture(refused(Errors.NOT_LEADER_OR_FOLLOWER));
-        }
-        // A copy, because the timeout of this request must not complete the replica's own future.
-        return replica.deleteRecords(asked.offset()).toCompletableFuture().copy();
+            ApiRequest<?> request, MetadataImage image, String name, DeleteRecordsPartition asked) {
+        TopicImage topic = image.topic(name);
+        PartitionId partition =
+                new PartitionId(name, asked.partitionIndex(), topic == null ? Uuid.ZERO_UUID : topic.id());
+        // A copy, because the timeout of this request must not keep the deletion from being reported.
+        return deletion.delete(partition, asked.offset(), start -> report(request, partition, start))
+                .toCompletableFuture()
+                .copy();
     }
 
-    private Errors refusal(
-            MetadataImage image, String topicName, @Nullable TopicImage topic, DeleteRecordsPartition asked) {
-        if (Topic.isInternal(topicName)) {
-            return Errors.INVALID_TOPIC_EXCEPTION;
+    private void report(ApiRequest<?> request, PartitionId partition, long start) {
+        boolean isRoutine = partition.topic().endsWith(REPARTITION_SUFFIX)
+                && purges.isRoutine(request.session().number(), "", partition.topicId(), partition.partition(), start);
+        if (!isRoutine) {
+            request.changes(context.auditLog()).recordsDeleted(partition.topic(), partition.partition(), start);
         }
-        if (topic == null || topic.partition(asked.partitionIndex()) == null) {
-            return Errors.UNKNOWN_TOPIC_OR_PARTITION;
-        }
-        if (asked.offset() < HIGH_WATERMARK) {
-            return Errors.OFFSET_OUT_OF_RANGE;
-        }
-        TopicSettings settings = TopicConfigs.settings(topic.configs(), context.brokerConfigs(image));
-        // As in Kafka, records cannot be deleted from a topic that is only compacted.
-        return settings.cleanup() == TopicSettings.Cleanup.COMPACT ? Errors.POLICY_VIOLATION : Errors.NONE;
-    }
-
-    private static DeletedRecords refused(Errors error) {
-        return new DeletedRecords(error, NO_LOW_WATERMARK);
     }
 }

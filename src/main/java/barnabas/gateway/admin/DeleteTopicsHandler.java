@@ -74,7 +74,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
             return;
         }
         Answers.send(
-                context.controller()
+                context.controllerFor(request)
                         .deleteTopics(
                                 targets.stream().map(Target::id).toList(),
                                 RequestTimeouts.ofMetadata(request.body().timeoutMs())),

@@ -1,5 +1,6 @@
 package barnabas.gateway.admin;
 
+import barnabas.config.BrokerConfigLayers;
 import barnabas.config.ConfigDescriptions;
 import barnabas.config.ConfigEntry;
 import barnabas.gateway.ApiHandler;
@@ -105,7 +106,8 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                     Errors.INVALID_REQUEST,
                     "This is broker " + context.self() + ": ask broker " + name + " for its settings.");
         }
-        return described(resource, ConfigDescriptions.broker(context.brokerConfigs(image)), body);
+        BrokerConfigLayers layers = context.topicDefaults().describe(context.brokerConfigs(image), image);
+        return described(resource, ConfigDescriptions.broker(layers), body);
     }
 
     private DescribeConfigsResult describeLoggers(DescribeConfigsResource resource) {

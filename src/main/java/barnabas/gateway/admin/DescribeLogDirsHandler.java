@@ -83,7 +83,10 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
                 .setUsableBytes(UNKNOWN_BYTES);
         try {
             FileStore disk = Files.getFileStore(context.dataDirectory());
-            directory.setTotalBytes(disk.getTotalSpace()).setUsableBytes(disk.getUsableSpace());
+            long used = disk.getTotalSpace() - disk.getUnallocatedSpace();
+            long usable = disk.getUsableSpace();
+            // Without the blocks that are reserved for root, so that tools show the size that the console shows.
+            directory.setTotalBytes(used + usable).setUsableBytes(usable);
         } catch (IOException e) {
             directory.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
         }

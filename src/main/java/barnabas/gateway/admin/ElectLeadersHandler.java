@@ -4,6 +4,7 @@ import barnabas.broker.LeaderElection;
 import barnabas.broker.PartitionStatus;
 import barnabas.broker.PartitionStatuses;
 import barnabas.broker.balance.Transfers.LeaderTransfer;
+import barnabas.events.ChangeEvents;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
@@ -63,6 +64,18 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
             result.setErrorCode(outcome.code()).setErrorMessage(outcome == Errors.NONE ? null : outcome.message());
         }
 
+        void report(List<Errors> outcomes, ChangeEvents changes) {
+            for (int i = 0; i < moves.size(); i++) {
+                if (outcomes.get(i) == Errors.NONE) {
+                    LeaderTransfer move = moves.get(i);
+                    changes.leaderMoved(
+                            move.partition().topic(),
+                            move.partition().partition(),
+                            move.to().value());
+                }
+            }
+        }
+
         ElectLeadersResponseData response(List<Errors> outcomes) {
             for (int i = 0; i < waiting.size(); i++) {
                 fill(waiting.get(i), outcomes.get(i));
@@ -86,8 +99,12 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
         Duration asked = RequestTimeouts.ofMetadata(body.timeoutMs());
         Duration timeout = asked.compareTo(TIMEOUT_MAX) > 0 ? TIMEOUT_MAX : asked;
         Answers.send(
-                planned.thenCompose(plan ->
-                        context.transfers().transfer(plan.moves, timeout).thenApply(plan::response)),
+                planned.thenCompose(plan -> context.transfers()
+                        .transfer(plan.moves, timeout)
+                        .thenApply(outcomes -> {
+                            plan.report(outcomes, request.changes(context.auditLog()));
+                            return plan.response(outcomes);
+                        })),
                 response -> response,
                 reply);
     }

@@ -60,7 +60,9 @@ final class IncrementalAlterConfigsHandler
             } else if (resource.resourceType() == ConfigResource.Type.BROKER_LOGGER.id()) {
                 response.responses()
                         .add(result(
-                                resource, loggers.alter(resource, request.body().validateOnly())));
+                                resource,
+                                loggers.alter(
+                                        resource, request.body().validateOnly(), request.changes(context.auditLog()))));
             } else if (target == null || !validation.succeeded()) {
                 response.responses().add(result(resource, validation));
             } else {
@@ -73,7 +75,8 @@ final class IncrementalAlterConfigsHandler
             return;
         }
         Answers.send(
-                context.controller().changeConfigs(changes, request.body().validateOnly(), TIMEOUT),
+                context.controllerFor(request)
+                        .changeConfigs(changes, request.body().validateOnly(), TIMEOUT),
                 outcomes -> {
                     for (int i = 0; i < asked.size(); i++) {
                         response.responses().add(result(asked.get(i), outcomes.get(i)));

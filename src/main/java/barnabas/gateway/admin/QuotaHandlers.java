@@ -93,7 +93,7 @@ final class QuotaHandlers {
                 }
             }
             Answers.send(
-                    context.controller().changeAccess(changes, TIMEOUT),
+                    context.controllerFor(request).changeAccess(changes, TIMEOUT),
                     outcomes -> {
                         AlterClientQuotasResponseData response = new AlterClientQuotasResponseData();
                         int next = 0;

@@ -31,20 +31,21 @@ final class UnregisterBrokerHandler implements ApiHandler<UnregisterBrokerReques
     @Override
     public void handle(ApiRequest<UnregisterBrokerRequestData> request, Reply<UnregisterBrokerResponseData> reply) {
         Answers.send(
-                remove(request.body().brokerId()),
+                remove(request),
                 outcome -> new UnregisterBrokerResponseData()
                         .setErrorCode(outcome.error().code())
                         .setErrorMessage(outcome.message()),
                 reply);
     }
 
-    private CompletionStage<Outcome> remove(int broker) {
+    private CompletionStage<Outcome> remove(ApiRequest<UnregisterBrokerRequestData> request) {
+        int broker = request.body().brokerId();
         // A controller of an older version would not answer.
         Outcome valid = broker < 0
                 ? Outcome.refused(Errors.BROKER_ID_NOT_REGISTERED, "A broker's id cannot be negative.")
                 : BrokerRemoval.validateLevel(context.metadata().image());
         return valid.succeeded()
-                ? context.controller().removeBroker(new BrokerId(broker), RequestTimeouts.ofMetadata(0))
+                ? context.controllerFor(request).removeBroker(new BrokerId(broker), RequestTimeouts.ofMetadata(0))
                 : CompletableFuture.completedFuture(valid);
     }
 }

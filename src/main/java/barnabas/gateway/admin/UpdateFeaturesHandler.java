@@ -59,7 +59,7 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
         boolean refused = outcomes.values().stream().anyMatch(outcome -> !outcome.succeeded());
         CompletionStage<Outcome> raised = level == 0 || refused || body.validateOnly()
                 ? CompletableFuture.completedFuture(Outcome.DONE)
-                : context.controller().raiseFeatureLevel(level, RequestTimeouts.ofMetadata(body.timeoutMs()));
+                : context.controllerFor(request).raiseFeatureLevel(level, RequestTimeouts.ofMetadata(body.timeoutMs()));
         Answers.send(
                 raised,
                 outcome -> {

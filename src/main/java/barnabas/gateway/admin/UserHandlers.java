@@ -127,7 +127,7 @@ final class UserHandlers {
                 }
             }
             Answers.send(
-                    context.controller().changeAccess(changes, TIMEOUT),
+                    context.controllerFor(request).changeAccess(changes, TIMEOUT),
                     outcomes -> response(refused, users, outcomes),
                     reply);
         }

@@ -3,6 +3,7 @@ package barnabas.gateway.data;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.PartitionStatuses;
 import barnabas.controller.ControllerApi;
+import barnabas.events.Requester;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
 import barnabas.gateway.ChangeQuota;
@@ -97,7 +98,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 autoCreate && body.allowAutoTopicCreation() ? topicsToCreate(image, asked, quota) : List.of();
         CompletionStage<MetadataImage> ready;
         if (!missing.isEmpty()) {
-            ready = create(missing, quota);
+            ready = create(missing, quota, request.requester());
         } else if (asked.stream().anyMatch(topic -> find(image, topic) == null)) {
             // Another broker may have shown the topic to this client already (rule C10).
             ready = catchUp.await().thenCompose(caughtUp -> awaitLeaders(metadata.image(), asked));
@@ -113,8 +114,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
         });
     }
 
-    private CompletionStage<MetadataImage> create(List<NewTopic> missing, ChangeQuota quota) {
+    private CompletionStage<MetadataImage> create(List<NewTopic> missing, ChangeQuota quota, Requester requester) {
         return controller
+                .onBehalfOf(requester)
                 .createTopics(missing, false, CREATE_TIMEOUT)
                 .thenApply(quota::onOutcome)
                 .thenCompose(created -> leaderWaits.await(created, CREATE_TIMEOUT))

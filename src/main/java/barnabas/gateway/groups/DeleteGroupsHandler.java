@@ -11,6 +11,7 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResultCollection;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Handles DeleteGroups: deletes groups without members, and all their offsets. A group that is named twice is deleted
@@ -37,6 +38,10 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequestData, D
         Answers.send(
                 context.askAll(groups, DeletableGroupResult.class, request),
                 results -> {
+                    results.stream()
+                            .filter(result -> result.errorCode() == Errors.NONE.code())
+                            .forEach(deleted ->
+                                    request.changes(context.auditLog()).groupDeleted(deleted.groupId()));
                     DeletableGroupResultCollection all = new DeletableGroupResultCollection(results.size());
                     all.addAll(results);
                     return new DeleteGroupsResponseData().setResults(all);

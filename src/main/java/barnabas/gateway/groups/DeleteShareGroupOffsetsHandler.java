@@ -8,6 +8,7 @@ import barnabas.group.GroupRequest;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Handles DeleteShareGroupOffsets: a share group without members forgets topics (rule Q8). */
 final class DeleteShareGroupOffsetsHandler
@@ -28,8 +29,15 @@ final class DeleteShareGroupOffsetsHandler
     public void handle(
             ApiRequest<DeleteShareGroupOffsetsRequestData> request, Reply<DeleteShareGroupOffsetsResponseData> reply) {
         Answers.send(
-                context.ask(new GroupRequest.DeleteShareOffsets(request.body()), request),
-                DeleteShareGroupOffsetsResponseData.class::cast,
+                context.ask(new GroupRequest.DeleteShareOffsets(request.body()), request)
+                        .thenApply(DeleteShareGroupOffsetsResponseData.class::cast),
+                response -> {
+                    response.responses().stream()
+                            .filter(topic -> topic.errorCode() == Errors.NONE.code())
+                            .forEach(topic -> request.changes(context.auditLog())
+                                    .offsetsDeleted(request.body().groupId(), topic.topicName()));
+                    return response;
+                },
                 reply);
     }
 }

@@ -5,6 +5,7 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.coordinator.Origin;
 import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.events.Events;
 import barnabas.gateway.ApiRequest;
 import barnabas.group.GroupRequest;
 import barnabas.metadata.MetadataImage;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param createsStateTopic creates {@code __transaction_state}, which does not exist yet
  * @param heartbeatWaitClients names of client software (KIP-511) whose members continue to consume while a heartbeat
  *     waits for its response
+ * @param auditLog takes the events of deleted groups and of offsets that were reset
  */
 public record GroupContext(
         MetadataCache metadata,
@@ -35,7 +37,8 @@ public record GroupContext(
         GroupCoordinators coordinators,
         ShareLeaders shareLeaders,
         Consumer<MetadataImage> createsStateTopic,
-        Set<String> heartbeatWaitClients) {
+        Set<String> heartbeatWaitClients,
+        Events auditLog) {
     public GroupContext {
         heartbeatWaitClients = Set.copyOf(heartbeatWaitClients);
     }

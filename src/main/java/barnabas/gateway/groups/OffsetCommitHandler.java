@@ -9,10 +9,12 @@ import barnabas.group.GroupRequest;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.Position;
+import barnabas.model.TopicPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -30,12 +32,12 @@ import org.jspecify.annotations.Nullable;
 final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> {
     private static final short TOPIC_IDS_SINCE = 10;
 
-    private record PartitionKey(String topic, int partition) {}
-
     private final GroupContext context;
+    private final OffsetResets resets;
 
     OffsetCommitHandler(GroupContext context) {
         this.context = context;
+        this.resets = new OffsetResets(context.auditLog());
     }
 
     @Override
@@ -80,7 +82,13 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
         Answers.send(
                 context.ask(new GroupRequest.CommitOffsets(known), request)
                         .thenApply(OffsetCommitResponseData.class::cast),
-                committed -> mergeErrors(response, committed),
+                committed -> {
+                    Map<TopicPartition, Short> errors = errors(committed);
+                    if (!isOfMember) {
+                        resets.onCommitted(request, known, at -> Objects.equals(errors.get(at), Errors.NONE.code()));
+                    }
+                    return mergeErrors(response, errors);
+                },
                 reply);
     }
 
@@ -109,18 +117,22 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
         return answer;
     }
 
-    /** Adds the coordinator's results to the response, which keeps the order of the request. */
-    private static OffsetCommitResponseData mergeErrors(
-            OffsetCommitResponseData response, OffsetCommitResponseData committed) {
-        Map<PartitionKey, Short> errors = new HashMap<>();
+    private static Map<TopicPartition, Short> errors(OffsetCommitResponseData committed) {
+        Map<TopicPartition, Short> errors = new HashMap<>();
         for (OffsetCommitResponseTopic topic : committed.topics()) {
             topic.partitions()
                     .forEach(partition -> errors.put(
-                            new PartitionKey(topic.name(), partition.partitionIndex()), partition.errorCode()));
+                            new TopicPartition(topic.name(), partition.partitionIndex()), partition.errorCode()));
         }
+        return errors;
+    }
+
+    /** Adds the coordinator's results to the response, which keeps the order of the request. */
+    private static OffsetCommitResponseData mergeErrors(
+            OffsetCommitResponseData response, Map<TopicPartition, Short> errors) {
         for (OffsetCommitResponseTopic topic : response.topics()) {
             for (OffsetCommitResponsePartition partition : topic.partitions()) {
-                Short error = errors.get(new PartitionKey(topic.name(), partition.partitionIndex()));
+                Short error = errors.get(new TopicPartition(topic.name(), partition.partitionIndex()));
                 if (error != null) {
                     partition.setErrorCode(error);
                 }

@@ -34,7 +34,14 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequestData, O
                 context.ask(new GroupRequest.DeleteOffsets(request.body()), request)
                         .thenApply(OffsetDeleteResponseData.class::cast),
                 response -> {
-                    response.topics().forEach(topic -> markUnknown(topic, image.topic(topic.name())));
+                    for (OffsetDeleteResponseTopic topic : response.topics()) {
+                        markUnknown(topic, image.topic(topic.name()));
+                        if (topic.partitions().stream()
+                                .anyMatch(partition -> partition.errorCode() == Errors.NONE.code())) {
+                            request.changes(context.auditLog())
+                                    .offsetsDeleted(request.body().groupId(), topic.name());
+                        }
+                    }
                     return response;
                 },
                 reply);

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +101,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
                             "A page of another origin has sent this request. Nothing was changed."));
         }
         if (!access.identifiesClients() || isBroker(request)) {
-            return forward(request, visitors.superUser());
+            return forward(request, Visitors.superUser(request, KafkaPrincipal.ANONYMOUS.getName()));
         }
         String given = request.getHeader("Authorization").map(HttpHeader::value).orElse("");
         if (given.isEmpty()) {
@@ -155,7 +156,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
         }
         if (access.admits(given)) {
             lastValidHeader = given;
-            return visitors.superUser();
+            return Visitors.superUser(request, access.user());
         }
         return visitors.byPassword(request, given);
     }
@@ -164,7 +165,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
     private @Nullable Visitor cachedVisitor(HttpRequest request, String given) {
         String right = lastValidHeader;
         return right != null && Access.isSameSecret(given, right)
-                ? visitors.superUser()
+                ? Visitors.superUser(request, access.user())
                 : visitors.cachedVisitor(request, given);
     }
 

@@ -50,10 +50,9 @@ public record Visitors(
     private static final String BEARER = "Bearer ";
 
     /** For who may do everything: the port's own user, and everybody if the port knows no users. */
-    Visitor superUser() {
-        return new Visitor(
-                new Permissions(Authorizer.OFF, new Client(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress())),
-                () -> true);
+    static Visitor superUser(HttpRequest request, String name) {
+        Client client = new Client(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name), address(request));
+        return new Visitor(new Permissions(Authorizer.OFF, client), () -> true);
     }
 
     /** The user whose password was checked a moment ago; null if it has to be checked. */

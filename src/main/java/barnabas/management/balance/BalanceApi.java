@@ -81,7 +81,7 @@ public final class BalanceApi implements Subject {
         return List.of(
                 get(api("balance"), requiresOnCluster(DESCRIBE, this::plan)),
                 post(api("balance").slash("release"), requiresOnCluster(ALTER, request -> new JsonPost("topic")
-                        .route(request, this::release))),
+                        .route(request, body -> release(request, body)))),
                 get(api("cluster").slash("seeds"), requiresOnCluster(DESCRIBE, request -> seeds())));
     }
 
@@ -150,19 +150,23 @@ public final class BalanceApi implements Subject {
                 .toList();
     }
 
-    private CompletionStage<HttpResponse> release(JsonNode body) {
+    private CompletionStage<HttpResponse> release(HttpRequest request, JsonNode body) {
         if (!body.path("topic").isTextual()) {
             throw Refusal.badRequest("The body must name a topic, for example {\"topic\":\"orders\"}.");
         }
         String topic = body.path("topic").asText();
-        return requireBalancing().releasePlacements(topic, TIMEOUT).thenApply(outcome -> switch (outcome.error()) {
-            case NONE -> Json.ok(new BalanceViews.Released(topic));
-            case UNKNOWN_TOPIC_OR_PARTITION -> Refusal.unknownTopic(topic).response();
-            default -> Json.failure(
-                    StatusCodes.SERVICE_UNAVAILABLE,
-                    Objects.requireNonNullElse(
-                            outcome.message(), outcome.error().message()));
-        });
+        return requireBalancing()
+                .onBehalfOf(Visitor.requester(request))
+                .releasePlacements(topic, TIMEOUT)
+                .thenApply(outcome -> switch (outcome.error()) {
+                    case NONE -> Json.ok(new BalanceViews.Released(topic));
+                    case UNKNOWN_TOPIC_OR_PARTITION -> Refusal.unknownTopic(topic)
+                            .response();
+                    default -> Json.failure(
+                            StatusCodes.SERVICE_UNAVAILABLE,
+                            Objects.requireNonNullElse(
+                                    outcome.message(), outcome.error().message()));
+                });
     }
 
     private Route seeds() {

@@ -13,6 +13,7 @@ import barnabas.access.Authorizer;
 import barnabas.access.Users;
 import barnabas.broker.MetadataCache;
 import barnabas.management.http.Endpoint;
+import barnabas.management.http.NameSearch;
 import barnabas.management.http.NamedPage;
 import barnabas.management.http.Parameters;
 import barnabas.management.http.RequestLimits;
@@ -103,11 +104,11 @@ public record ClientsApi(MetadataCache metadata, Authorizer.Mode authorization) 
     /** @param key sorts the items, and is searched for the parameter {@code contains} */
     private static <T> NamedPage<T> page(HttpRequest request, Collection<T> all, Function<T, String> key) {
         Map<String, String> parameters = Parameters.of(request);
-        String part = parameters.getOrDefault("contains", "");
+        NameSearch search = NameSearch.of(parameters);
         // Each key is computed once, and not for each comparison.
         List<Map.Entry<String, T>> found = all.stream()
                 .map(item -> Map.entry(key.apply(item), item))
-                .filter(keyed -> keyed.getKey().contains(part))
+                .filter(keyed -> search.test(keyed.getKey()))
                 .toList();
         NamedPage<Map.Entry<String, T>> page = NamedPage.of(
                 found, Map.Entry::getKey, RequestLimits.pageSize(parameters), parameters.getOrDefault("after", ""));

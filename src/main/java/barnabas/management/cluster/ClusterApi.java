@@ -17,6 +17,7 @@ import akka.http.javadsl.server.Route;
 import barnabas.broker.ClusterView;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.controller.ControllerApi;
+import barnabas.events.Events;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Parameters;
 import barnabas.management.http.Refusal;
@@ -35,6 +36,7 @@ public final class ClusterApi implements Subject {
     private final RecentUsage usage;
     private final ClusterHealth health;
     private final VotersRoute voters;
+    private final LogLevels levels;
     private final Supplier<List<String>> securityWarnings;
 
     /**
@@ -49,17 +51,18 @@ public final class ClusterApi implements Subject {
             Supplier<@Nullable ControllerApi> controller,
             Supplier<List<BrokerId>> voters,
             Supplier<@Nullable String> waitsFor,
-            Supplier<List<String>> securityWarnings) {
+            Supplier<List<String>> securityWarnings,
+            Events auditLog) {
         this.cluster = cluster;
         this.usage = usage;
         this.health = new ClusterHealth(cluster, waitsFor);
         this.voters = new VotersRoute(cluster, controller, voters);
         this.securityWarnings = securityWarnings;
+        this.levels = new LogLevels(auditLog);
     }
 
     @Override
     public List<Endpoint> endpoints() {
-        LogLevels levels = new LogLevels();
         return List.of(
                 get(api("cluster"), requiresOnCluster(DESCRIBE, request -> respond(health.cluster()))),
                 get(api("brokers"), requiresOnCluster(DESCRIBE, request -> brokers())),

@@ -6,10 +6,13 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
+import barnabas.events.Events;
 import barnabas.logging.LoggerLevels;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
+import barnabas.management.http.Visitor;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
@@ -27,16 +30,21 @@ final class LogLevels {
             Pattern.compile("root|(barnabas|akka|org\\.apache\\.kafka)(\\.[A-Za-z0-9_$]{1,80}){0,10}");
 
     private final LoggerLevels loggers = LoggerLevels.ofProcess();
+    private final Events auditLog;
+
+    LogLevels(Events auditLog) {
+        this.auditLog = auditLog;
+    }
 
     Route list() {
         return respond(new ClusterViews.LogLevels(loggers.own()));
     }
 
     Route change(HttpRequest request) {
-        return new JsonPost("logger", "level").route(request, this::change);
+        return new JsonPost("logger", "level").route(request, body -> change(request, body));
     }
 
-    private CompletionStage<HttpResponse> change(JsonNode body) {
+    private CompletionStage<HttpResponse> change(HttpRequest request, JsonNode body) {
         String name = body.path("logger").asText("");
         JsonNode wanted = body.path("level");
         boolean known = wanted.isTextual() && LoggerLevels.isLevel(wanted.asText());
@@ -53,6 +61,7 @@ final class LogLevels {
                     StatusCodes.BAD_REQUEST, "Too many loggers have their own level. Limit: " + LEVELS_MAX + ".");
         }
         loggers.set(name, known ? wanted.asText() : null);
+        Visitor.changes(request, auditLog).logLevelsChanged(List.of(name));
         return CompletableFuture.completedFuture(Json.ok(new ClusterViews.LogLevels(loggers.own())));
     }
 }

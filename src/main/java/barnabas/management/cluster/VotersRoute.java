@@ -11,6 +11,7 @@ import barnabas.broker.Leaders.Leader;
 import barnabas.controller.ControllerApi;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
+import barnabas.management.http.Visitor;
 import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
 import barnabas.model.PartitionId;
@@ -37,7 +38,7 @@ record VotersRoute(
     }
 
     Route change(HttpRequest request) {
-        return new JsonPost("add", "remove").route(request, this::change);
+        return new JsonPost("add", "remove").route(request, body -> change(request, body));
     }
 
     private List<ClusterViews.Voter> voters() {
@@ -72,7 +73,7 @@ record VotersRoute(
         return intended ? "behind" : "learns";
     }
 
-    private CompletionStage<HttpResponse> change(JsonNode asked) {
+    private CompletionStage<HttpResponse> change(HttpRequest request, JsonNode asked) {
         boolean add = asked.path("add").isInt();
         JsonNode named = asked.path(add ? "add" : "remove");
         // Jackson would read true as 1, and 1.5 too.
@@ -87,6 +88,7 @@ record VotersRoute(
             return Json.refuse(StatusCodes.SERVICE_UNAVAILABLE, "This broker is still starting. Try again.");
         }
         return controller
+                .onBehalfOf(Visitor.requester(request))
                 .changeMetadataVoters(new BrokerId(broker), add, TIMEOUT)
                 .thenApply(this::response);
     }

@@ -8,7 +8,7 @@ final class ConfigViews {
 
     private ConfigViews() {}
 
-    /** All settings of a topic or group, in order of their names. */
+    /** All settings of a topic, a group or the cluster, in order of their names. */
     record Configs(List<Config> configs) {}
 
     /**
@@ -21,6 +21,9 @@ final class ConfigViews {
             return new Config(name, value, null, meaning, hasEffect);
         }
     }
+
+    /** A change that is valid, and was not made. {@code deletes} has a sentence for each way in which it deletes records at once. */
+    record CheckedConfigs(List<String> deletes) {}
 
     /** What a new topic gets. All defaults are null if the visitor may not see the settings of brokers. */
     record NewTopicDefaults(@Nullable Integer partitions, @Nullable Integer replicationFactor, List<Config> configs) {}

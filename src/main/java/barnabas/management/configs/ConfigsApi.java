@@ -1,12 +1,13 @@
 package barnabas.management.configs;
 
-import static akka.http.javadsl.server.PathMatchers.segment;
+import static barnabas.management.http.Endpoint.GROUP_PATH;
 import static barnabas.management.http.Endpoint.TOPIC_PATH;
 import static barnabas.management.http.Endpoint.api;
 import static barnabas.management.http.Endpoint.get;
 import static barnabas.management.http.Endpoint.post;
 import static barnabas.management.http.Guarded.checksEachResource;
 import static barnabas.management.http.Guarded.requires;
+import static barnabas.management.http.Guarded.requiresOnCluster;
 import static barnabas.management.http.Json.respond;
 import static org.apache.kafka.common.acl.AclOperation.ALTER_CONFIGS;
 import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
@@ -15,11 +16,14 @@ import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 
 import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.server.PathMatcher0;
 import akka.http.javadsl.server.PathMatcher1;
 import akka.http.javadsl.server.Route;
 import barnabas.access.Permissions;
 import barnabas.broker.ClusterView;
+import barnabas.broker.balance.RecentUsage;
 import barnabas.config.BrokerConfigLayers;
+import barnabas.config.BrokerConfigs;
 import barnabas.config.ConfigDescriptions;
 import barnabas.config.ConfigEntry;
 import barnabas.config.ConfigEntry.Source;
@@ -27,6 +31,7 @@ import barnabas.config.GroupConfigs;
 import barnabas.config.TopicConfigs;
 import barnabas.config.TopicRows;
 import barnabas.controller.ControllerApi;
+import barnabas.management.groups.GroupResponders;
 import barnabas.management.http.ControllerRequests;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
@@ -36,33 +41,52 @@ import barnabas.management.http.Subject;
 import barnabas.management.http.Visitor;
 import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.ConfigChanges.Target;
+import barnabas.metadata.TopicDefaults;
 import barnabas.metadata.TopicImage;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Describes and changes the settings of topics and groups, as DescribeConfigs and IncrementalAlterConfigs do. */
+/** Describes and changes the settings of topics, groups and the cluster, as DescribeConfigs and IncrementalAlterConfigs do. */
 public final class ConfigsApi implements Subject {
     private static final String CONFIGS = "configs";
+    private static final String DRY_RUN = "dryRun";
+    private static final String ALL_BROKERS = "";
 
     private final ClusterView cluster;
     private final Map<String, String> nodeConfigs;
+    private final TopicDefaults topicDefaults;
+    private final LossCheck losses;
     private final ControllerRequests controller;
 
     /** @param nodeConfigs the settings of the configuration file, under Kafka's names */
     public ConfigsApi(
-            ClusterView cluster, Map<String, String> nodeConfigs, Supplier<@Nullable ControllerApi> controller) {
+            ClusterView cluster,
+            Map<String, String> nodeConfigs,
+            TopicDefaults topicDefaults,
+            RecentUsage usage,
+            Supplier<@Nullable ControllerApi> controller) {
         this.cluster = cluster;
         this.nodeConfigs = nodeConfigs;
+        this.topicDefaults = topicDefaults;
+        this.losses = new LossCheck(new GroupResponders(cluster), usage);
         this.controller = new ControllerRequests(controller);
     }
 
     @Override
     public List<Endpoint> endpoints() {
         PathMatcher1<String> ofTopic = TOPIC_PATH.slash(CONFIGS);
-        PathMatcher1<String> ofGroup = api("groups").slash(segment()).slash(CONFIGS);
+        PathMatcher1<String> ofGroup = GROUP_PATH.slash(CONFIGS);
+        PathMatcher0 ofCluster = api("cluster").slash(CONFIGS);
         return List.of(
+                get(ofCluster, requiresOnCluster(DESCRIBE_CONFIGS, request -> respond(ofCluster()))),
+                post(
+                        ofCluster,
+                        requiresOnCluster(ALTER_CONFIGS, request -> change(request, Target.BROKER, ALL_BROKERS))),
                 get(api("topic-defaults"), checksEachResource(request -> respond(defaults(Visitor.of(request))))),
                 get(ofTopic, name -> requires(DESCRIBE_CONFIGS, TOPIC, name, request -> respond(ofTopic(name)))),
                 post(
@@ -82,7 +106,7 @@ public final class ConfigsApi implements Subject {
                     null,
                     configs.stream().map(ConfigViews.Config::withoutDefault).toList());
         }
-        BrokerConfigLayers broker = broker();
+        BrokerConfigLayers broker = topicDefaults.describe(broker(), cluster.image());
         return new ConfigViews.NewTopicDefaults(
                 broker.value(TopicRows.DEFAULT_PARTITIONS),
                 broker.value(TopicRows.DEFAULT_REPLICATION_FACTOR),
@@ -90,11 +114,15 @@ public final class ConfigsApi implements Subject {
     }
 
     private ConfigViews.Configs ofTopic(String name) {
+        return new ConfigViews.Configs(ofTopic(existing(name).configs()));
+    }
+
+    private TopicImage existing(String name) {
         TopicImage topic = cluster.image().topic(name);
         if (topic == null) {
             throw Refusal.unknownTopic(name);
         }
-        return new ConfigViews.Configs(ofTopic(topic.configs()));
+        return topic;
     }
 
     private List<ConfigViews.Config> ofTopic(Map<String, String> own) {
@@ -108,6 +136,16 @@ public final class ConfigsApi implements Subject {
                 ConfigDescriptions.group(cluster.image().groupConfigs(name), nodeConfigs).stream()
                         .map(entry -> view(entry, Source.GROUP, entry.documentation()))
                         .toList());
+    }
+
+    /** The settings that can be changed for all brokers. */
+    private ConfigViews.Configs ofCluster() {
+        BrokerConfigLayers layers =
+                new BrokerConfigLayers(Map.of(), cluster.image().clusterConfigs(), nodeConfigs);
+        return new ConfigViews.Configs(ConfigDescriptions.broker(layers).stream()
+                .filter(entry -> !entry.readOnly())
+                .map(entry -> view(entry, Source.CLUSTER, entry.documentation()))
+                .toList());
     }
 
     private BrokerConfigLayers broker() {
@@ -124,25 +162,68 @@ public final class ConfigsApi implements Subject {
                 entry.name(), entry.source() == own ? entry.value() : null, byDefault, meaning, entry.hasEffect());
     }
 
-    /** Makes all changes or none, and responds with all settings. */
+    /** Makes all changes or none, and responds with all settings. A dry run responds with what would be deleted. */
     private Route change(HttpRequest request, Target target, String name) {
-        boolean isTopic = target == Target.TOPIC;
-        return new JsonPost(CONFIGS).route(request, body -> {
-            if (!body.path(CONFIGS).isObject()) {
+        return new JsonPost(CONFIGS, DRY_RUN).route(request, body -> {
+            if (!body.path(CONFIGS).isObject()
+                    || !(body.path(DRY_RUN).isMissingNode()
+                            || body.path(DRY_RUN).isBoolean())) {
                 throw Refusal.badField(
                         CONFIGS,
-                        "Expected a body like {\"configs\":{\"NAME\":\"7d\",\"OTHER\":null}}. Null returns a setting to its"
-                                + " default.");
+                        "Expected a body like {\"configs\":{\"NAME\":\"7d\",\"OTHER\":null},\"dryRun\":false}. Null returns a"
+                                + " setting to its default.");
             }
-            GivenConfigs given =
-                    GivenConfigs.parse(body.path(CONFIGS), isTopic ? TopicConfigs::key : GroupConfigs::key);
+            boolean dryRun = body.path(DRY_RUN).asBoolean();
+            GivenConfigs given = parse(target, body.path(CONFIGS));
             List<ConfigChanges> changes = List.of(new ConfigChanges(target, name, given.changes(), false));
             return controller
-                    .ask(api -> api.changeConfigs(changes, false, ControllerRequests.TIMEOUT))
-                    .thenApply(outcome -> {
+                    .ask(request, api -> api.changeConfigs(changes, dryRun, ControllerRequests.TIMEOUT))
+                    .thenCompose(outcome -> {
                         ControllerRequests.requireDone(outcome, given.namedIn(outcome));
-                        return Json.ok(isTopic ? ofTopic(name) : ofGroup(name));
+                        return dryRun
+                                ? deletions(Visitor.of(request), target, name, given)
+                                        .thenApply(deletes -> Json.ok(new ConfigViews.CheckedConfigs(deletes)))
+                                : CompletableFuture.completedFuture(Json.ok(all(target, name)));
                     });
         });
+    }
+
+    private static GivenConfigs parse(Target target, JsonNode configs) {
+        GivenConfigs given = GivenConfigs.parse(
+                configs,
+                switch (target) {
+                    case TOPIC -> TopicConfigs::key;
+                    case GROUP -> GroupConfigs::key;
+                    case BROKER -> BrokerConfigs::key;
+                });
+        // For Kafka's tools, the controller stores any name for a broker, so a typing error would go unnoticed.
+        for (String name : given.set().keySet()) {
+            if (target == Target.BROKER && BrokerConfigs.key(name) == null) {
+                throw Refusal.badField(name, "There is no setting " + name + ".");
+            }
+        }
+        return given;
+    }
+
+    private ConfigViews.Configs all(Target target, String name) {
+        return switch (target) {
+            case TOPIC -> ofTopic(name);
+            case GROUP -> ofGroup(name);
+            case BROKER -> ofCluster();
+        };
+    }
+
+    private CompletionStage<List<String>> deletions(Visitor visitor, Target target, String name, GivenConfigs given) {
+        if (target != Target.TOPIC) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        TopicImage topic = existing(name);
+        RecordLosses possible = new RecordLosses(
+                TopicConfigs.settings(topic.configs(), broker()),
+                TopicConfigs.settings(given.appliedTo(topic.configs()), broker()));
+        return visitor.mayDescribe(TOPIC, name)
+                ? losses.describe(topic, possible)
+                : CompletableFuture.completedFuture(
+                        possible.describe(List.of(), topic.partitions().size()));
     }
 }

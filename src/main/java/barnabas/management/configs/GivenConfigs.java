@@ -64,6 +64,14 @@ public record GivenConfigs(Map<String, @Nullable String> values) {
         return set;
     }
 
+    /** The settings that a topic has after these changes. */
+    Map<String, String> appliedTo(Map<String, String> present) {
+        Map<String, String> after = new TreeMap<>(present);
+        after.keySet().removeAll(values.keySet());
+        after.putAll(set());
+        return after;
+    }
+
     List<ConfigChanges.Change> changes() {
         List<ConfigChanges.Change> changes = new ArrayList<>();
         values.forEach((name, value) -> changes.add(

@@ -31,7 +31,6 @@ final class Assets {
 
     private static final Map<String, String> OF_WEBJARS = Map.of(
             "htmx.js", "htmx.org/{version}/dist/htmx.min.js",
-            "sse.js", "htmx-ext-sse/{version}/sse.js",
             "uplot.js", "uplot/{version}/dist/uPlot.iife.min.js",
             "uplot.css", "uplot/{version}/dist/uPlot.min.css");
 

@@ -2,7 +2,9 @@ package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.model.Uri;
 import barnabas.management.http.Api;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -12,14 +14,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The pages that show the cluster, its brokers, topics and consumer groups, and the events. */
+/** The pages that show the cluster, a broker, a topic, a group, and the events. */
 record ClusterPages(Api api, Pages pages, InstantSource clock) {
     static final int PAGE_SIZE = 100;
     static final int EVENTS_PAGE = 200;
     private static final int EVENTS_BESIDE = 20;
+    private static final int READERS_BESIDE = 20;
+    private static final Duration BESIDE_WITHIN = Duration.ofSeconds(1);
 
     /** The most events on the timeline. When a broker fails, each of its partitions may report an event. */
     private static final int TIMELINE_EVENTS = 1000;
@@ -103,74 +108,73 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                 .thenApply(answer -> (List<Map<String, Object>>) answer.body().getOrDefault("events", List.of()));
     }
 
-    CompletionStage<HttpResponse> topics(Map<String, String> parameters) {
-        String part = parameters.getOrDefault("contains", "");
-        String after = parameters.getOrDefault("after", "");
-        boolean internal = !parameters.getOrDefault("internal", "").isEmpty();
-        boolean deleted = parameters.containsKey("deleted");
-        return api.get(Api.uri(
-                        List.of("topics"),
-                        Map.of("limit", PAGE_SIZE, "contains", part, "after", after, "hideInternal", !internal)))
-                .thenCompose(answer -> answer.isOk()
-                        ? pages.page(
-                                "topics",
-                                with(
-                                        answer.body(),
-                                        "part",
-                                        part,
-                                        "after",
-                                        after,
-                                        "internal",
-                                        internal,
-                                        "deleted",
-                                        deleted))
-                        : pages.failure(answer));
-    }
-
     CompletionStage<HttpResponse> topic(String name, Map<String, String> parameters) {
         String after = parameters.getOrDefault("after", "");
-        String done = parameters.getOrDefault("done", "");
         Map<String, String> page = Map.of("limit", Integer.toString(PAGE_SIZE), "after", after);
-        CompletionStage<Api.Answer> tiering = api.get(Api.uri(List.of("topics", name, "tiering"), page));
+        CompletionStage<Map<String, @Nullable Object>> more = api.get(Api.uri(List.of("topics", name, "tiering"), page))
+                .thenCombine(
+                        readers(name),
+                        (tiering, readers) -> with(
+                                Map.of("done", parameters.getOrDefault("done", ""), "readers", readers),
+                                "tiering",
+                                tiering.isOk() ? tiering.body() : null));
         return api.get(Api.uri(List.of("topics", name), page))
                 .thenCombine(
                         events(Map.of("topic", name, "limit", Integer.toString(EVENTS_BESIDE))), AnswerAndEvents::new)
-                .thenCompose(both -> tiering.thenCompose(inStore -> pageWithEvents(
-                        "topic",
-                        both,
-                        after,
-                        Form.EMPTY,
-                        "done",
-                        done,
-                        "tiering",
-                        inStore.isOk() ? inStore.body() : null)));
+                .thenCompose(
+                        both -> more.thenCompose(parts -> pageWithEvents("topic", both, after, Form.EMPTY, parts)));
     }
 
-    CompletionStage<HttpResponse> groups(Map<String, String> parameters) {
-        String after = parameters.getOrDefault("after", "");
-        return api.get(Api.uri(List.of("groups"), Map.of("limit", Integer.toString(PAGE_SIZE), "after", after)))
-                .thenCompose(answer -> answer.isOk()
-                        ? pages.page(
-                                "groups",
-                                with(answer.body(), "after", after, "deleted", parameters.containsKey("deleted")))
-                        : pages.failure(answer));
+    private CompletionStage<Api.Answer> readers(String topic) {
+        return beside(Api.uri(List.of("groups"), Map.of("topic", topic, "limit", READERS_BESIDE)));
+    }
+
+    /** Asks for a part of a page that must not hold up the rest. */
+    private CompletionStage<Api.Answer> beside(Uri uri) {
+        Api.Answer late = new Api.Answer(
+                StatusCodes.SERVICE_UNAVAILABLE.intValue(), Map.of("error", "A broker has not responded in time."));
+        return api.get(uri)
+                .toCompletableFuture()
+                .completeOnTimeout(late, BESIDE_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     CompletionStage<HttpResponse> group(String name, Form form) {
         return api.get(Api.uri(List.of("groups", name), Map.of()))
                 .thenCombine(
                         events(Map.of("group", name, "limit", Integer.toString(EVENTS_BESIDE))), AnswerAndEvents::new)
-                .thenCompose(both -> pageWithEvents(
-                        "group",
-                        both,
-                        "",
-                        form,
-                        "topics",
-                        committedTopics(both.answer().body()),
-                        "problems",
-                        QueuePages.problems(both.answer().body()),
-                        "waits",
-                        QueuePages.waits(both.answer().body())));
+                .thenCompose(both -> both.answer().status() == StatusCodes.NOT_FOUND.intValue() && form.error() == null
+                        ? unknownGroup(name, both.answer())
+                        : existingGroup(name, both, form));
+    }
+
+    /** A queue often gets its settings before its first consumer, and its page must not be an error then. */
+    private CompletionStage<HttpResponse> unknownGroup(String name, Api.Answer unknown) {
+        return api.get(Api.uri(List.of("groups", name, "configs"), Map.of())).thenCompose(configs -> {
+            boolean hasSettings = configs.tree().findValues("value").stream().anyMatch(JsonNode::isTextual);
+            return pages.page(
+                    hasSettings ? StatusCodes.OK.intValue() : unknown.status(),
+                    "group-unknown",
+                    Map.of("group", name, "hasSettings", hasSettings));
+        });
+    }
+
+    private CompletionStage<HttpResponse> existingGroup(String name, AnswerAndEvents both, Form form) {
+        Map<String, Object> group = both.answer().body();
+        Map<String, @Nullable Object> parts = new HashMap<>(Map.of(
+                "topics",
+                committedTopics(group),
+                "problems",
+                QueuePages.problems(group),
+                "waits",
+                QueuePages.waits(group)));
+        if (!(group.get("share") instanceof Map<?, ?> share) || share.get("deadLetterTopic") == null) {
+            return pageWithEvents("group", both, "", form, parts);
+        }
+        return beside(Api.uri(List.of("groups", name, "dead-letters"), Map.of()))
+                .thenCompose(letters -> {
+                    parts.put("letters", letters);
+                    return pageWithEvents("group", both, "", form, parts);
+                });
     }
 
     /** The topics in which a group has offsets. */
@@ -191,7 +195,7 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                 .thenCombine(
                         events(Map.of("broker", Integer.toString(id), "limit", Integer.toString(EVENTS_BESIDE))),
                         AnswerAndEvents::new)
-                .thenCompose(both -> pageWithEvents("broker", both, after, Form.EMPTY));
+                .thenCompose(both -> pageWithEvents("broker", both, after, Form.EMPTY, Map.of()));
     }
 
     /**
@@ -199,19 +203,24 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
      * name.
      */
     private CompletionStage<HttpResponse> pageWithEvents(
-            String template, AnswerAndEvents both, String after, Form form, @Nullable Object... more) {
+            String template,
+            AnswerAndEvents both,
+            String after,
+            Form form,
+            Map<String, ? extends @Nullable Object> more) {
         if (!both.answer().isOk()) {
             return pages.failure(both.answer(), form);
         }
-        Map<String, @Nullable Object> model = with(Map.of(), more);
+        Map<String, @Nullable Object> model = new HashMap<>(more);
         model.put(template, both.answer().body());
         model.put("rows", EventSummaries.rows(both.events()));
         model.put("after", after);
         return pages.page(template, model, form);
     }
 
-    CompletionStage<HttpResponse> events(String query, Map<String, String> given) {
+    CompletionStage<HttpResponse> allEvents(Map<String, String> given) {
         Map<String, String> parameters = new HashMap<>(given);
+        parameters.replaceAll((name, value) -> value.strip());
         parameters.values().removeIf(String::isEmpty);
         parameters.putIfAbsent("limit", Integer.toString(EVENTS_PAGE));
         return api.get(Api.uri(List.of("events"), parameters)).thenCompose(answer -> {
@@ -223,22 +232,10 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                     (List<Map<String, Object>>) answer.body().getOrDefault("events", List.of());
             return pages.page(
                     "events",
-                    with(
-                            Map.of(),
-                            "rows",
-                            EventSummaries.rows(events),
-                            "silent",
-                            answer.body().getOrDefault("silent", List.of()),
-                            "kind",
-                            given.getOrDefault("kind", ""),
-                            "topic",
-                            given.getOrDefault("topic", ""),
-                            "group",
-                            given.getOrDefault("group", ""),
-                            "broker",
-                            given.getOrDefault("broker", ""),
-                            "query",
-                            query));
+                    Map.of(
+                            "rows", EventSummaries.rows(events),
+                            "silent", answer.body().getOrDefault("silent", List.of()),
+                            "given", Form.of(parameters)));
         });
     }
 

@@ -12,6 +12,7 @@ import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.RejectionHandler;
 import akka.http.javadsl.server.Route;
 import barnabas.management.http.Api;
+import barnabas.management.http.PathNames;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,10 @@ final class ConsoleRoutes extends AllDirectives {
     private final Pages pages;
     private final ActorSystem<?> system;
     private final ClusterPages cluster;
-    private final MessagePages messages;
+    private final ListPages lists;
+    private final MessageListPage messageList;
+    private final MessagePage message;
+    private final EmptyingPages emptying;
     private final TopicForms topics;
     private final GroupForms groups;
     private final AccessPages access;
@@ -51,9 +55,12 @@ final class ConsoleRoutes extends AllDirectives {
         this.pages = pages;
         this.system = system;
         this.cluster = new ClusterPages(api, pages, InstantSource.system());
-        this.messages = new MessagePages(api, pages);
+        this.lists = new ListPages(api, pages);
+        this.messageList = new MessageListPage(api, pages);
+        this.message = new MessagePage(api, pages);
         this.seeks = new SeekPages(api, pages, cluster);
         this.topics = new TopicForms(api, pages);
+        this.emptying = new EmptyingPages(api, pages, topics);
         this.groups = new GroupForms(api, pages, cluster);
         this.access = new AccessPages(api, pages);
         this.doctor = new DoctorPages(api, pages);
@@ -75,13 +82,13 @@ final class ConsoleRoutes extends AllDirectives {
     private Route paths() {
         return concat(
                 pathEndOrSingleSlash(() -> get(() -> completeWithFuture(cluster.overview()))),
-                path("topics", () -> page(cluster::topics)),
+                path("topics", () -> page(lists::topics)),
                 path(
                         "new-topic",
                         () -> concat(page(given -> topics.newTopic(Form.EMPTY)), post(() -> form(topics::create)))),
                 pathPrefix(segment("topics").slash(segment()), this::topic),
-                path("groups", () -> page(cluster::groups)),
-                pathPrefix(segment("groups").slash(segment()), this::group),
+                path("groups", () -> page(lists::groups)),
+                pathPrefix(segment("groups").slash(PathNames.name()), this::group),
                 path("access", () -> page(given -> access.list("users", given))),
                 path(
                         segment("access").slash(segment()),
@@ -89,17 +96,14 @@ final class ConsoleRoutes extends AllDirectives {
                 path("doctor", () -> page(given -> doctor.findings())),
                 path("transactions", () -> page(transactions::list)),
                 path(
-                        segment("transactions").slash(segment()),
+                        segment("transactions").slash(PathNames.name()),
                         id -> get(() -> completeWithFuture(transactions.one(id)))),
                 path(
-                        segment("transactions").slash(segment()).slash("abort"),
+                        segment("transactions").slash(PathNames.name()).slash("abort"),
                         id -> post(() -> form(form -> transactions.abort(id)))),
                 path("balance", () -> page(given -> balance.plan())),
                 path(segment("brokers").slash(integerSegment()), id -> page(given -> cluster.broker(id, given))),
-                path(
-                        "events",
-                        () -> extractUri(uri -> page(
-                                given -> cluster.events(uri.rawQueryString().orElse(""), given)))),
+                path("events", () -> page(cluster::allEvents)),
                 path(segment("live").slash("events"), () -> get(() -> extractRequest(this::liveEvents))),
                 path(
                         segment("live").slash("messages").slash(segment()),
@@ -122,6 +126,7 @@ final class ConsoleRoutes extends AllDirectives {
                                 page(given -> topics.settings(name, Form.EMPTY, given.containsKey(SAVED))),
                                 post(() -> form(form -> topics.configure(name, form))))),
                 path("partitions", () -> post(() -> form(form -> topics.addPartitions(name, form)))),
+                path("empty", () -> post(() -> form(form -> emptying.empty(name, form)))),
                 path("delete", () -> post(() -> form(form -> topics.delete(name, form)))));
     }
 
@@ -141,11 +146,14 @@ final class ConsoleRoutes extends AllDirectives {
     private Route messages(String topic) {
         return concat(
                 pathEnd(() -> concat(
-                        page(given -> messages.list(topic, given)),
-                        post(() -> form(form -> messages.produce(topic, form))))),
-                path(
-                        integerSegment().slash(longSegment()),
-                        (partition, offset) -> get(() -> completeWithFuture(messages.one(topic, partition, offset)))));
+                        page(given -> messageList.list(topic, given)),
+                        post(() -> form(form -> messageList.produce(topic, form))))),
+                path(integerSegment().slash(longSegment()), (partition, offset) -> {
+                    MessagePage.Place place = new MessagePage.Place(topic, partition, offset);
+                    return concat(
+                            page(given -> message.show(place, given.containsKey("written"))),
+                            post(() -> form(form -> message.sendAgain(place, form))));
+                }));
     }
 
     private Route page(Function<Map<String, String>, CompletionStage<HttpResponse>> page) {

@@ -1,5 +1,6 @@
 package barnabas.management.console;
 
+import barnabas.management.http.PathNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,8 +83,10 @@ final class EventSummaries {
             "access-denied",
             "login-failed",
             "connection-refused",
+            "records-deleted",
+            "group-deleted",
             "topic-deleted");
-    private static final Set<String> PARTITION_DETAILS = Set.of("epoch", "attemptsBefore");
+    private static final Set<String> PARTITION_DETAILS = Set.of("epoch", "attemptsBefore", "before");
     private static final Set<String> MOVE_DETAILS = Set.of("from", "to", "target");
 
     private static final long MERGE_WINDOW_MS = 3000;
@@ -215,7 +218,7 @@ final class EventSummaries {
                         "/topics/" + TextFilters.segment(topic));
             }
             String group = text(event, "group");
-            return group.isEmpty() ? Map.of() : Map.of("text", group, "href", "/groups/" + TextFilters.segment(group));
+            return group.isEmpty() ? Map.of() : Map.of("text", group, "href", "/groups/" + PathNames.encode(group));
         }
 
         Map<String, @Nullable Object> model() {

@@ -1,6 +1,7 @@
 package barnabas.management.console;
 
 import akka.http.javadsl.model.StatusCodes;
+import barnabas.config.Units;
 import barnabas.management.http.Api;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -38,9 +39,8 @@ public record Form(Map<String, String> values, int status, String field, @Nullab
 
     /** Null unless the field has a whole number of at least {@code least}. */
     @Nullable Integer number(String name, int least) {
-        return COUNT.matcher(text(name)).matches() && Integer.parseInt(text(name)) >= least
-                ? Integer.valueOf(text(name))
-                : null;
+        String digits = Units.withoutSeparators(value(name));
+        return COUNT.matcher(digits).matches() && Integer.parseInt(digits) >= least ? Integer.valueOf(digits) : null;
     }
 
     public boolean isWrong(String name) {

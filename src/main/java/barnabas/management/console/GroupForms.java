@@ -4,6 +4,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.Uri;
 import barnabas.config.Settings;
 import barnabas.management.http.Api;
+import barnabas.management.http.PathNames;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +27,7 @@ record GroupForms(Api api, Pages pages, ClusterPages cluster) {
     CompletionStage<HttpResponse> configure(String group, Form form) {
         return api.post(configs(group), Map.of("configs", SettingsForm.changes(form)))
                 .thenCompose(answer -> answer.isOk()
-                        ? Pages.seeOther("/groups/" + TextFilters.segment(group) + "/settings?saved")
+                        ? Pages.seeOther("/groups/" + PathNames.encode(group) + "/settings?saved")
                         : settings(group, form.refused(answer), false));
     }
 

@@ -81,7 +81,7 @@ final class LiveRows {
         Map<String, Object> body = object(tailed);
         Map<String, @Nullable Object> model = new HashMap<>();
         model.put("topic", topic);
-        model.put("messages", MessagePages.rows(body, true));
+        model.put("messages", MessageListPage.rows(body, true));
         model.put("passedOver", body.get("passedOver"));
         return ServerSentEvent.create(pages.html("message-rows", model), "rows");
     }

@@ -1,12 +1,5 @@
 package barnabas.management.console;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -19,22 +12,10 @@ final class RecordPreview {
     /** How many bytes are shown in hexadecimal. */
     static final int HEX_BYTES_MAX = 4096;
 
-    /**
-     * The most characters of indented JSON. Deeply nested JSON can consist mostly of indentation, and be many times as
-     * long as the record.
-     */
-    static final int JSON_CHARS_MAX = 256 * 1024;
-
     /** How many characters of a text are shown in a list. */
     static final int PREVIEW_CHARS_MAX = 160;
 
     private static final int HEX_LINE_BYTES = 16;
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .enable(SerializationFeature.INDENT_OUTPUT)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
 
     private RecordPreview() {}
 
@@ -77,7 +58,7 @@ final class RecordPreview {
         shown.put("size", size(data));
         shown.put("cut", cut);
         shown.put("text", text);
-        shown.put("json", text == null || cut ? null : json(text));
+        shown.put("json", text == null || cut ? null : IndentedJson.of(text));
         shown.put("hex", size(data) < 0 ? null : hex(bytes));
         shown.put("given", bytes.length);
         shown.put("hexGiven", Math.min(bytes.length, HEX_BYTES_MAX));
@@ -103,47 +84,6 @@ final class RecordPreview {
             return text.toString().getBytes(StandardCharsets.UTF_8);
         }
         return base64 == null ? new byte[0] : Base64.getDecoder().decode(base64.toString());
-    }
-
-    /**
-     * Indented JSON. Null if the text is no JSON object or array, so that there is nothing to indent, or if the result
-     * would be too long.
-     */
-    private static @Nullable String json(String text) {
-        String start = text.stripLeading();
-        if (!start.startsWith("{") && !start.startsWith("[")) {
-            return null;
-        }
-        try {
-            Bounded json = new Bounded();
-            MAPPER.writeValue(json, MAPPER.readTree(text));
-            return json.toString();
-        } catch (IOException noJson) {
-            return null;
-        }
-    }
-
-    private static final class Bounded extends Writer {
-        private final StringBuilder written = new StringBuilder();
-
-        @Override
-        public void write(char[] characters, int from, int length) throws IOException {
-            if (written.length() + length > JSON_CHARS_MAX) {
-                throw new IOException("more than is shown");
-            }
-            written.append(characters, from, length);
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-
-        @Override
-        public String toString() {
-            return written.toString();
-        }
     }
 
     private static String hexLine(byte[] bytes) {

@@ -1,7 +1,12 @@
 package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
+import barnabas.config.Units;
 import barnabas.management.http.Api;
+import barnabas.management.http.PathNames;
+import barnabas.management.http.Refusal;
+import barnabas.management.http.Times;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +44,7 @@ record SeekPages(Api api, Pages pages, ClusterPages cluster) {
                     }
                     return dryRun
                             ? plan(group, form, answer)
-                            : Pages.seeOther("/groups/" + TextFilters.segment(group) + "#lag");
+                            : Pages.seeOther("/groups/" + PathNames.encode(group) + "#lag");
                 });
     }
 
@@ -63,8 +68,14 @@ record SeekPages(Api api, Pages pages, ClusterPages cluster) {
         switch (form.value("to")) {
             case "start" -> request.put("to", "start");
             case "end" -> request.put("to", "end");
-            case "offset" -> request.put("to", at);
-            case "time" -> request.put("to", "@" + at);
+            case "offset" -> request.put("to", Units.withoutSeparators(at));
+            case "time" -> {
+                try {
+                    request.put("to", "@" + Instant.ofEpochMilli(Times.parseMs("time", at)));
+                } catch (Refusal noTime) {
+                    return form.refused("at", noTime.answer().error());
+                }
+            }
             case "group" -> request.put("toGroup", at);
             default -> {
                 return form.refused(

@@ -79,4 +79,13 @@ final class SettingsForm {
         }
         return changes;
     }
+
+    /** The changed settings with their units, so that the user sees what a bare number means. */
+    static Map<String, String> describeChanges(Form form) {
+        Map<String, String> described = new TreeMap<>();
+        changes(form)
+                .forEach((name, value) ->
+                        described.put(name, value == null ? "the default" : text(name, Units.toKafka(name, value))));
+        return described;
+    }
 }

@@ -1,5 +1,6 @@
 package barnabas.management.console;
 
+import barnabas.management.http.PathNames;
 import io.pebbletemplates.pebble.extension.AbstractExtension;
 import io.pebbletemplates.pebble.extension.Filter;
 import io.pebbletemplates.pebble.extension.Function;
@@ -33,13 +34,22 @@ final class TextFilters extends AbstractExtension {
     @Override
     public Map<String, Filter> getFilters() {
         return Map.of(
-                "count", filter(TextFilters::count),
-                "bytes", filter(TextFilters::bytes),
-                "millis", filter(TextFilters::millis),
-                "seconds", filter(TextFilters::seconds),
-                "time", filter(given -> time(TIME, given)),
-                "datetime", filter(given -> time(DATE_TIME, given)),
-                "segment", filter(given -> given == null ? "" : segment(given.toString())));
+                "count",
+                filter(TextFilters::count),
+                "bytes",
+                filter(TextFilters::bytes),
+                "millis",
+                filter(TextFilters::millis),
+                "seconds",
+                filter(TextFilters::seconds),
+                "time",
+                filter(given -> time(TIME, given)),
+                "datetime",
+                filter(given -> time(DATE_TIME, given)),
+                "segment",
+                filter(given -> given == null ? "" : segment(given.toString())),
+                "pathName",
+                filter(given -> PathNames.encode(String.valueOf(given))));
     }
 
     @Override
@@ -128,7 +138,7 @@ final class TextFilters extends AbstractExtension {
         return given == null ? UNKNOWN : format.format(Instant.parse(given.toString()));
     }
 
-    /** Encodes text for the path or the query of an address. */
+    /** Encodes text for the query of an address, or a topic for its path. Other names need {@link PathNames}. */
     static String segment(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }

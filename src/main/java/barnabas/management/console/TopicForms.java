@@ -77,11 +77,37 @@ record TopicForms(Api api, Pages pages) {
                 }));
     }
 
+    /**
+     * Saves the settings, but asks first if that would delete records.
+     *
+     * @param form {@code step} is {@code save} once the user has seen the question
+     */
     CompletionStage<HttpResponse> configure(String name, Form form) {
-        return api.post(
-                        Api.uri(List.of("topics", name, "configs"), Map.of()),
-                        Map.of("configs", SettingsForm.changes(form)))
+        if (form.value("step").equals("save")) {
+            return save(name, form);
+        }
+        return change(name, form, true).thenCompose(checked -> {
+            if (!checked.isOk()) {
+                return settings(name, form.refused(checked), false);
+            }
+            return checked.body().get("deletes") instanceof List<?> deletes && !deletes.isEmpty()
+                    ? pages.page(
+                            "settings-question",
+                            Map.of("topic", name, "deletes", deletes, "changes", SettingsForm.describeChanges(form)),
+                            form)
+                    : save(name, form);
+        });
+    }
+
+    private CompletionStage<HttpResponse> save(String name, Form form) {
+        return change(name, form, false)
                 .thenCompose(answer -> then(answer, place(name) + "/settings?saved", name, form));
+    }
+
+    private CompletionStage<Api.Answer> change(String name, Form form, boolean dryRun) {
+        return api.post(
+                Api.uri(List.of("topics", name, "configs"), Map.of()),
+                Map.of("configs", SettingsForm.changes(form), "dryRun", dryRun));
     }
 
     CompletionStage<HttpResponse> addPartitions(String name, Form form) {
@@ -109,7 +135,7 @@ record TopicForms(Api api, Pages pages) {
         return answer.isOk() ? Pages.seeOther(result) : settings(name, form.refused(answer), false);
     }
 
-    private static String place(String topic) {
+    static String place(String topic) {
         return "/topics/" + TextFilters.segment(topic);
     }
 }

@@ -2,6 +2,7 @@ package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
 import barnabas.management.http.Api;
+import barnabas.management.http.PathNames;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ record TransactionPages(Api api, Pages pages, InstantSource clock) {
     CompletionStage<HttpResponse> abort(String id) {
         return api.post(Api.uri(List.of("transactions", id, "abort"), Map.of()), Map.of())
                 .thenCompose(answer -> answer.isOk()
-                        ? Pages.seeOther("/transactions/" + TextFilters.segment(id))
+                        ? Pages.seeOther("/transactions/" + PathNames.encode(id))
                         : pages.failure(answer));
     }
 

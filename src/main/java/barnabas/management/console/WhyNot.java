@@ -38,6 +38,15 @@ public record WhyNot(boolean writable, Visitor visitor) {
         return Topic.isInternal(topic) ? internal(topic) : refusal(DELETE, TOPIC, topic);
     }
 
+    public @Nullable String emptyTopic(String topic) {
+        return deleteTopic(topic);
+    }
+
+    /** The ACL depends on the topic, which is not known yet. */
+    public @Nullable String sendAgain() {
+        return createTopic();
+    }
+
     public @Nullable String produce(String topic) {
         return Topic.isInternal(topic) ? internal(topic) : refusal(WRITE, TOPIC, topic);
     }

@@ -7,6 +7,13 @@ public final class DeadLetterViews {
     private DeadLetterViews() {}
 
     /**
+     * The dead letters of a group that have not been sent back.
+     *
+     * @param more whether the count has ended before the topic, so that there may be further ones
+     */
+    public record WaitingLetters(String topic, long waiting, boolean more) {}
+
+    /**
      * What a request has done with the group's dead letters, or what it would do (rule Q31).
      *
      * @param gone their records are not in the log any more

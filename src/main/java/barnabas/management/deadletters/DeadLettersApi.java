@@ -1,9 +1,10 @@
 package barnabas.management.deadletters;
 
-import static akka.http.javadsl.server.PathMatchers.segment;
-import static barnabas.management.http.Endpoint.api;
+import static barnabas.management.http.Endpoint.GROUP_PATH;
+import static barnabas.management.http.Endpoint.get;
 import static barnabas.management.http.Endpoint.post;
 import static barnabas.management.http.Guarded.requires;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
 import static org.apache.kafka.common.acl.AclOperation.READ;
 import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
@@ -14,6 +15,7 @@ import akka.http.javadsl.server.Route;
 import barnabas.broker.ClusterView;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.config.ShareRows;
+import barnabas.events.Events;
 import barnabas.management.deadletters.DeadLetterViews.SentBack;
 import barnabas.management.groups.GroupPositions;
 import barnabas.management.groups.GroupResponders;
@@ -33,10 +35,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 
 /**
  * {@code POST /api/groups/GROUP/redeliver} sends the dead letters of a share group back to it (rule Q31). The visitor
  * needs READ on the group, on the dead-letter topic and on the topics of the records (rule Q37).
+ * {@code GET /api/groups/GROUP/dead-letters} counts those that have not been sent back.
  */
 public final class DeadLettersApi implements Subject {
     /** The type of a share group in the views. */
@@ -46,12 +50,16 @@ public final class DeadLettersApi implements Subject {
     private static final int RUNNING_MAX = 4;
 
     private final ClusterLetters.Parts parts;
+    private final Events auditLog;
 
     /** The groups of the requests that are under way. Two requests for one group would send the same letters. */
     private final Set<String> running = new HashSet<>();
 
+    private final Semaphore counting = new Semaphore(RUNNING_MAX);
+
     /** The threads of {@code blocking} may decompress records. */
-    public DeadLettersApi(ClusterView cluster, ShareLeaders leaders, Executor blocking) {
+    public DeadLettersApi(ClusterView cluster, ShareLeaders leaders, Events auditLog, Executor blocking) {
+        this.auditLog = auditLog;
         this.parts = new ClusterLetters.Parts(
                 cluster,
                 new TopicRecords(cluster),
@@ -63,9 +71,26 @@ public final class DeadLettersApi implements Subject {
 
     @Override
     public List<Endpoint> endpoints() {
-        return List.of(post(
-                api("groups").slash(segment()).slash("redeliver"),
-                name -> requires(READ, GROUP, name, request -> redeliver(request, name))));
+        return List.of(
+                get(
+                        GROUP_PATH.slash("dead-letters"),
+                        name -> requires(DESCRIBE, GROUP, name, request -> count(request, name))),
+                post(
+                        GROUP_PATH.slash("redeliver"),
+                        name -> requires(READ, GROUP, name, request -> redeliver(request, name))));
+    }
+
+    private Route count(HttpRequest request, String group) {
+        TopicImage topic = existing(group, deadLetterTopic(request, group));
+        if (!counting.tryAcquire()) {
+            throw new Refusal(
+                    StatusCodes.TOO_MANY_REQUESTS,
+                    "Too many requests count dead letters. Limit: " + RUNNING_MAX + ". Try again.");
+        }
+        ClusterLetters letters = new ClusterLetters(parts, group, topic, true, source -> {});
+        return Json.respondLater(CompletableFuture.completedFuture(new LetterCount(letters, topic.name()))
+                .thenCompose(LetterCount::count)
+                .whenComplete((counted, failure) -> counting.release()));
     }
 
     private Route redeliver(HttpRequest request, String group) {
@@ -93,23 +118,32 @@ public final class DeadLettersApi implements Subject {
                     if (found.filter(each -> each.type().equals(SHARE)).isEmpty()) {
                         throw new Refusal(StatusCodes.NOT_FOUND, "There is no share group '" + group + "'.");
                     }
-                    if (name.isEmpty()) {
-                        throw new Refusal(
-                                StatusCodes.NOT_FOUND,
-                                "Group '" + group + "' has no dead-letter topic. Set its "
-                                        + ShareRows.DEAD_LETTER_TOPIC.groupName() + ".");
-                    }
-                    TopicImage topic = parts.cluster().image().topic(name);
-                    if (topic == null) {
-                        throw new Refusal(
-                                StatusCodes.NOT_FOUND, "The dead-letter topic '" + name + "' does not exist.");
-                    }
+                    TopicImage topic = existing(group, name);
                     ClusterLetters letters = new ClusterLetters(
                             parts, group, topic, dryRun, source -> Visitor.require(request, READ, TOPIC, source));
                     return letters.spans()
                             .thenCompose(new Redelivery(letters, max, System::nanoTime, parts.blocking())::run);
                 })
-                .whenComplete((result, failure) -> end(group));
+                .whenComplete((result, failure) -> {
+                    end(group);
+                    if (!dryRun && result != null && result.sent() > 0) {
+                        Visitor.changes(request, auditLog).deadLettersRedelivered(group, result.sent());
+                    }
+                });
+    }
+
+    private TopicImage existing(String group, String name) {
+        if (name.isEmpty()) {
+            throw new Refusal(
+                    StatusCodes.NOT_FOUND,
+                    "Group '" + group + "' has no dead-letter topic. Set its " + ShareRows.DEAD_LETTER_TOPIC.groupName()
+                            + ".");
+        }
+        TopicImage topic = parts.cluster().image().topic(name);
+        if (topic == null) {
+            throw new Refusal(StatusCodes.NOT_FOUND, "The dead-letter topic '" + name + "' does not exist.");
+        }
+        return topic;
     }
 
     /** The name that the group's settings have, or an empty one. Throws if the visitor may not read that topic. */

@@ -1,9 +1,8 @@
 package barnabas.management.doctor;
 
+import barnabas.management.http.PathNames;
 import barnabas.model.ShareWait;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +59,7 @@ public record QueueState(String group, int members, List<Partition> partitions) 
      */
     public static @Nullable QueueState read(ApiReader api, String group) throws InterruptedException {
         try {
-            return of(api.get("/api/groups/"
-                    + URLEncoder.encode(group, StandardCharsets.UTF_8).replace("+", "%20")));
+            return of(api.get("/api/groups/" + PathNames.encode(group)));
         } catch (ApiReader.RequestFailed refused) {
             if (refused.sentence().startsWith("There is no group")) {
                 return null;

@@ -96,7 +96,8 @@ public final class ClusterEvents {
                 .map(EventJson::decode)
                 .flatMap(Optional::stream)
                 .toList();
-        events.addAll(decoded);
+        // A broker of version 0.2.0 or older ignores the user of the filter.
+        decoded.stream().filter(filter::matches).forEach(events::add);
         boolean more = answer.cut() || decoded.size() >= filter.limit();
         return more && !decoded.isEmpty() ? decoded.get(decoded.size() - 1).sequence() : answer.end();
     }

@@ -45,7 +45,8 @@ public final class EventResponder {
             long sinceMs,
             long after,
             int limit,
-            ActorRef<Answer> replyTo)
+            ActorRef<Answer> replyTo,
+            @Nullable String user)
             implements Command {
         static Ask of(EventFilter filter, ActorRef<Answer> replyTo) {
             return new Ask(
@@ -56,14 +57,15 @@ public final class EventResponder {
                     filter.sinceMs(),
                     filter.after(),
                     filter.limit(),
-                    replyTo);
+                    replyTo,
+                    filter.user());
         }
 
         EventFilter filter() {
             Set<EventKind> known = kinds.stream()
                     .flatMap(label -> EventKind.of(label).stream())
                     .collect(Collectors.toSet());
-            return new EventFilter(topic, partition, group, known, sinceMs, after, limit);
+            return new EventFilter(topic, partition, group, user, known, sinceMs, after, limit);
         }
 
         private boolean findsNothing() {

@@ -24,7 +24,7 @@ record EventsQuery(EventFilter filter, @Nullable BrokerId broker, boolean follow
     static final int LIMIT_MAX = 1000;
 
     private static final Set<String> KNOWN =
-            Set.of("topic", "partition", "group", "kind", "since", "limit", "broker", "follow");
+            Set.of("topic", "partition", "group", "user", "kind", "since", "limit", "broker", "follow");
 
     /** @throws Refusal if a parameter is unknown or wrong */
     static EventsQuery parse(Map<String, String> parameters) {
@@ -45,6 +45,7 @@ record EventsQuery(EventFilter filter, @Nullable BrokerId broker, boolean follow
                 topic,
                 partition,
                 parameters.get("group"),
+                parameters.get("user"),
                 kinds(parameters.get("kind")),
                 since(parameters.get("since")),
                 -1,

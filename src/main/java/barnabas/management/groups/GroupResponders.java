@@ -92,7 +92,7 @@ public final class GroupResponders {
      *
      * @param leader returns the leader of the partition that an item is about; items without a leader are left out
      */
-    static <T> CompletionStage<?> askLeaders(
+    public static <T> CompletionStage<?> askLeaders(
             Collection<T> items,
             Function<T, @Nullable Leader> leader,
             BiFunction<BrokerId, List<T>, CompletableFuture<?>> ask) {

@@ -6,6 +6,7 @@ import akka.http.javadsl.model.StatusCodes;
 import barnabas.broker.BrokerService;
 import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
+import barnabas.events.Events;
 import barnabas.management.groups.GroupsResponder.Described;
 import barnabas.management.groups.GroupsResponder.Outcome;
 import barnabas.management.http.Refusal;
@@ -43,8 +44,10 @@ final class GroupSeeks {
     private final ClusterView cluster;
     private final GroupResponders responders;
     private final BrokerService<GroupsResponder.Command> service;
+    private final Events auditLog;
 
-    GroupSeeks(ClusterView cluster) {
+    GroupSeeks(ClusterView cluster, Events auditLog) {
+        this.auditLog = auditLog;
         this.cluster = cluster;
         this.responders = new GroupResponders(cluster);
         this.service = responders.service();
@@ -71,7 +74,7 @@ final class GroupSeeks {
                                 .map(TopicPartition::topic)
                                 .distinct()
                                 .forEach(topic -> requireRead(request, topic));
-                        return commitUnlessDryRun(group, share, after, seek);
+                        return commitUnlessDryRun(request, group, share, after, seek);
                     })
                     .thenApply(after -> result(group, before, after, seek));
         });
@@ -95,10 +98,11 @@ final class GroupSeeks {
     }
 
     /** Deletes the group and all its offsets. */
-    CompletionStage<GroupViews.DeletedGroup> delete(String group) {
+    CompletionStage<GroupViews.DeletedGroup> delete(HttpRequest request, String group) {
         return service.<Outcome>ask(coordinator(group), replyTo -> new GroupsResponder.DeleteGroup(group, replyTo))
                 .handle((outcome, late) -> {
                     require(group, outcome);
+                    Visitor.changes(request, auditLog).groupDeleted(group);
                     return new GroupViews.DeletedGroup(group);
                 });
     }
@@ -203,7 +207,11 @@ final class GroupSeeks {
     }
 
     private CompletionStage<SortedMap<TopicPartition, Long>> commitUnlessDryRun(
-            String group, boolean share, SortedMap<TopicPartition, Long> offsets, SeekRequest seek) {
+            HttpRequest request,
+            String group,
+            boolean share,
+            SortedMap<TopicPartition, Long> offsets,
+            SeekRequest seek) {
         if (seek.dryRun()) {
             return CompletableFuture.completedFuture(offsets);
         }
@@ -217,6 +225,7 @@ final class GroupSeeks {
                                 : new GroupsResponder.CommitOffsets(group, positions, replyTo))
                 .handle((outcome, late) -> {
                     require(group, outcome);
+                    Visitor.changes(request, auditLog).offsetsReset(group, offsets);
                     return offsets;
                 });
     }

@@ -17,7 +17,37 @@ public final class GroupViews {
      */
     public record Groups(List<GroupSummary> groups, boolean incomplete, @Nullable String next) {}
 
-    public record GroupSummary(String name, String type, String state, int members) {}
+    /**
+     * The lags and {@code topics} are null unless the request asks for them. {@code lagRecords} is the sum over the
+     * topics, and {@code lagSeconds} the highest figure. Each is also null if it is unknown for one partition.
+     */
+    public record GroupSummary(
+            String name,
+            String type,
+            String state,
+            int members,
+            @Nullable Long lagRecords,
+            @Nullable Double lagSeconds,
+            @Nullable List<TopicLag> topics) {
+        public static GroupSummary withoutLag(String name, String type, String state, int members) {
+            return new GroupSummary(name, type, state, members, null, null, null);
+        }
+
+        GroupSummary withLags(List<TopicLag> lags) {
+            TopicLag all = lags.stream().reduce(new TopicLag("", 0L, 0.0), TopicLag::plus);
+            return new GroupSummary(name, type, state, members, all.lagRecords(), all.lagSeconds(), lags);
+        }
+    }
+
+    /** The lag of a group in all partitions of a topic, as in {@link GroupSummary}. */
+    public record TopicLag(String topic, @Nullable Long lagRecords, @Nullable Double lagSeconds) {
+        TopicLag plus(TopicLag other) {
+            return new TopicLag(
+                    topic,
+                    lagRecords == null || other.lagRecords == null ? null : lagRecords + other.lagRecords,
+                    lagSeconds == null || other.lagSeconds == null ? null : Math.max(lagSeconds, other.lagSeconds));
+        }
+    }
 
     /** {@code protocol} is the one that the members have agreed on, and is empty until then. A share group has {@code share} in place of {@code offsets}. */
     public record Group(

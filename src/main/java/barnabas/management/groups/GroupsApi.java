@@ -1,6 +1,6 @@
 package barnabas.management.groups;
 
-import static akka.http.javadsl.server.PathMatchers.segment;
+import static barnabas.management.http.Endpoint.GROUP_PATH;
 import static barnabas.management.http.Endpoint.api;
 import static barnabas.management.http.Endpoint.delete;
 import static barnabas.management.http.Endpoint.get;
@@ -16,20 +16,17 @@ import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import akka.actor.typed.Behavior;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCodes;
-import akka.http.javadsl.server.PathMatcher1;
 import akka.http.javadsl.server.Route;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.events.Events;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
-import barnabas.management.http.Parameters;
 import barnabas.management.http.Refusal;
-import barnabas.management.http.RequestLimits;
 import barnabas.management.http.Subject;
-import barnabas.management.http.VisibleList;
 import barnabas.management.http.Visitor;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +36,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** {@code /api/groups}: lists and describes consumer groups and share groups. Of a group without members, it sets offsets or deletes it. */
 public final class GroupsApi implements Subject {
 
+    private final ClusterView cluster;
     private final ClusterGroups groups;
     private final GroupSeeks seeks;
     private final Behavior<GroupsResponder.Command> responder;
@@ -49,10 +47,12 @@ public final class GroupsApi implements Subject {
             GroupCoordinators coordinators,
             ReplicaDirectory replicas,
             ShareLeaders shareLeaders,
+            Events auditLog,
             Executor blocking) {
+        this.cluster = cluster;
         this.groups = new ClusterGroups(cluster);
-        this.seeks = new GroupSeeks(cluster);
-        this.responder = GroupsResponder.create(coordinators, cluster.metadata(), replicas, shareLeaders, blocking);
+        this.seeks = new GroupSeeks(cluster, auditLog);
+        this.responder = GroupsResponder.create(cluster, coordinators, replicas, shareLeaders, blocking);
     }
 
     @Override
@@ -62,22 +62,17 @@ public final class GroupsApi implements Subject {
 
     @Override
     public List<Endpoint> endpoints() {
-        PathMatcher1<String> group = api("groups").slash(segment());
         return List.of(
                 get(api("groups"), checksEachResource(this::list)),
-                get(group, name -> requires(DESCRIBE, GROUP, name, request -> describe(request, name))),
-                delete(group, name -> requires(DELETE, GROUP, name, request -> respondLater(seeks.delete(name)))),
-                post(group.slash("offsets"), name -> requires(READ, GROUP, name, request -> seek(request, name))));
+                get(GROUP_PATH, name -> requires(DESCRIBE, GROUP, name, request -> describe(request, name))),
+                delete(
+                        GROUP_PATH,
+                        name -> requires(DELETE, GROUP, name, request -> respondLater(seeks.delete(request, name)))),
+                post(GROUP_PATH.slash("offsets"), name -> requires(READ, GROUP, name, request -> seek(request, name))));
     }
 
     private Route list(HttpRequest request) {
-        Visitor visitor = Visitor.of(request);
-        return respondLater(new VisibleList<>(
-                        groups::groups, GroupViews.GroupSummary::name, name -> visitor.mayDescribe(GROUP, name))
-                .page(
-                        RequestLimits.pageSize(Parameters.of(request)),
-                        request.getUri().query().getOrElse("after", ""))
-                .thenApply(page -> new GroupViews.Groups(page.items(), page.incomplete(), page.next())));
+        return respondLater(new GroupsList(groups, cluster.image().featureLevel(), request).read());
     }
 
     private Route describe(HttpRequest request, String name) {

@@ -62,15 +62,15 @@ public final class GroupsReader {
     private static GroupViews.Groups page(GroupCoordinators.Views views, int limit, String after) {
         NamedPage<GroupView> page = NamedPage.of(views.groups(), GroupView::id, limit, after);
         return new GroupViews.Groups(
-                page.items().stream()
-                        .map(group -> new GroupViews.GroupSummary(
-                                group.id(),
-                                group.type(),
-                                group.state(),
-                                group.description().members().size()))
-                        .toList(),
-                views.error() != Errors.NONE,
-                page.next());
+                page.items().stream().map(GroupsReader::summary).toList(), views.error() != Errors.NONE, page.next());
+    }
+
+    static GroupViews.GroupSummary summary(GroupView group) {
+        return GroupViews.GroupSummary.withoutLag(
+                group.id(),
+                group.type(),
+                group.state(),
+                group.description().members().size());
     }
 
     /**
@@ -115,7 +115,7 @@ public final class GroupsReader {
         return CompletableFuture.completedFuture(new Found(view.error(), group == null ? null : view(group)));
     }
 
-    private static GroupViews.Group view(GroupView group) {
+    static GroupViews.Group view(GroupView group) {
         return new GroupViews.Group(
                 group.id(),
                 group.type(),

@@ -5,12 +5,14 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.broker.BrokerService;
+import barnabas.broker.ClusterView;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.coordinator.group.GroupCoordinators;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +37,21 @@ public final class GroupsResponder {
     /** A response, which may be large. */
     sealed interface Answer extends BrokerService.CompressedMessage {}
 
-    /** Requests a page of groups. The response is {@link Listed}. */
-    public record ListGroups(int limit, String after, ActorRef<Listed> replyTo) implements Command {}
+    /**
+     * Requests a page of groups. The response is {@link Listed}.
+     *
+     * @param withLags null for all groups, without their lags
+     */
+    public record ListGroups(int limit, String after, ActorRef<Listed> replyTo, @Nullable WithLags withLags)
+            implements Command {}
+
+    /**
+     * The groups whose lags are to be measured. Needs feature level 5.
+     *
+     * @param contains a text that their names must contain, in any case
+     * @param topic a topic that they must read, and the only one that counts for their lag; null for any
+     */
+    public record WithLags(String contains, @Nullable String topic) {}
 
     public record Listed(GroupViews.Groups groups) implements Answer {}
 
@@ -99,18 +114,22 @@ public final class GroupsResponder {
      * @param blocking threads that may read records
      */
     public static Behavior<Command> create(
+            ClusterView cluster,
             GroupCoordinators coordinators,
-            MetadataCache metadata,
             ReplicaDirectory replicas,
             ShareLeaders shareLeaders,
             Executor blocking) {
+        MetadataCache metadata = cluster.metadata();
         SharesReader shares = new SharesReader(shareLeaders, metadata, blocking);
         GroupsReader reader = new GroupsReader(coordinators, metadata, replicas);
+        LagLists lagLists = new LagLists(cluster, coordinators, shares, blocking);
         GroupsWriter writer = new GroupsWriter(coordinators, metadata);
         Behavior<Command> responder = Behaviors.receive(Command.class)
                 .onMessage(ListGroups.class, list -> {
-                    reader.groups(list.limit(), list.after())
-                            .thenAccept(groups -> list.replyTo().tell(new Listed(groups)));
+                    CompletionStage<GroupViews.Groups> page = list.withLags() == null
+                            ? reader.groups(list.limit(), list.after())
+                            : lagLists.page(list.limit(), list.after(), list.withLags());
+                    page.thenAccept(groups -> list.replyTo().tell(new Listed(groups)));
                     return Behaviors.same();
                 })
                 .onMessage(DescribeGroup.class, describe -> {

@@ -10,6 +10,15 @@ final class VisibleGroup {
 
     private VisibleGroup() {}
 
+    /** A hidden topic does not count for the lag either. */
+    static GroupViews.GroupSummary of(Visitor visitor, GroupViews.GroupSummary group) {
+        return group.topics() == null
+                ? group
+                : group.withLags(group.topics().stream()
+                        .filter(lag -> visitor.mayDescribe(ResourceType.TOPIC, lag.topic()))
+                        .toList());
+    }
+
     static GroupViews.Group of(Visitor visitor, GroupViews.Group group) {
         // Such a visitor finds the same causes in the events.
         boolean withReasons = visitor.mayDescribe(ResourceType.CLUSTER, Permissions.CLUSTER);

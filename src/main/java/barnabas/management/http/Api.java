@@ -52,7 +52,7 @@ public record Api(Function<HttpRequest, CompletionStage<HttpResponse>> handler, 
     public static Uri uri(List<String> segments, Map<String, ? extends @Nullable Object> parameters) {
         Uri uri = Uri.create("/api");
         for (String segment : segments) {
-            uri = uri.addPathSegment(segment);
+            uri = uri.addPathSegment(PathNames.segment(segment));
         }
         List<Pair<String, String>> given = parameters.entrySet().stream()
                 .filter(each ->

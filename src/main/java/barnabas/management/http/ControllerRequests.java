@@ -1,5 +1,6 @@
 package barnabas.management.http;
 
+import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCodes;
 import barnabas.controller.ControllerApi;
 import barnabas.model.Outcome;
@@ -18,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 public record ControllerRequests(Supplier<@Nullable ControllerApi> controller) {
     public static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** Sends a request with one item, and returns its result. */
-    public <T> CompletionStage<T> ask(Function<ControllerApi, CompletionStage<List<T>>> request) {
+    /** Sends a request with one item for the visitor of {@code visit}, and returns its result. */
+    public <T> CompletionStage<T> ask(HttpRequest visit, Function<ControllerApi, CompletionStage<List<T>>> request) {
         ControllerApi api = controller.get();
         if (api == null) {
             throw new Refusal(StatusCodes.SERVICE_UNAVAILABLE, "This broker is still starting. Try again.");
         }
-        return request.apply(api).thenApply(results -> results.get(0));
+        return request.apply(api.onBehalfOf(Visitor.requester(visit))).thenApply(results -> results.get(0));
     }
 
     /** Throws a {@link Refusal} unless the change was made. */

@@ -29,6 +29,9 @@ public final class Endpoint {
     public static final PathMatcher2<String, Integer> PARTITION_PATH =
             TOPIC_PATH.slash("partitions").slash(integerSegment());
 
+    /** {@code /api/groups/GROUP}. */
+    public static final PathMatcher1<String> GROUP_PATH = api("groups").slash(PathNames.name());
+
     private final Route route;
 
     private Endpoint(Route route) {

@@ -1,6 +1,7 @@
 package barnabas.management.http;
 
 import akka.http.javadsl.model.HttpRequest;
+import barnabas.config.Units;
 import java.util.Map;
 
 /** Reads the query parameters of a request. */
@@ -17,8 +18,9 @@ public final class Parameters {
         if (text == null) {
             return otherwise;
         }
-        if (text.matches("\\d{1,18}") && Long.parseLong(text) >= least && Long.parseLong(text) <= most) {
-            return Long.parseLong(text);
+        String digits = Units.withoutSeparators(text);
+        if (digits.matches("\\d{1,18}") && Long.parseLong(digits) >= least && Long.parseLong(digits) <= most) {
+            return Long.parseLong(digits);
         }
         String bounds = most == Long.MAX_VALUE ? "of at least " + least : "from " + least + " to " + most;
         throw Refusal.badField(name, name + "=" + text + ": it must be a whole number " + bounds + ".");

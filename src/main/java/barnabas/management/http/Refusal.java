@@ -5,6 +5,8 @@ import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.ExceptionHandler;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a request with an error response. The exception's message becomes the response's error message. */
@@ -40,6 +42,23 @@ public final class Refusal extends RuntimeException {
 
     public static Refusal unknownTopic(String name) {
         return new Refusal(StatusCodes.NOT_FOUND, "There is no topic '" + name + "'.");
+    }
+
+    /** Throws a refusal unless the cluster has reached the feature level that a request needs. */
+    public static void requireLevel(int ofCluster, int needed) {
+        if (ofCluster < needed) {
+            throw new Refusal(
+                    StatusCodes.CONFLICT,
+                    "This needs feature level " + needed + ", and the cluster has " + ofCluster
+                            + ". Finish the upgrade with `barnabas cluster finalize`.");
+        }
+    }
+
+    /** The same error, as {@link Api} would return it. */
+    public Api.Answer answer() {
+        return new Api.Answer(
+                status.intValue(),
+                Map.of("error", String.valueOf(getMessage()), "field", Objects.requireNonNullElse(field, "")));
     }
 
     public HttpResponse response() {

@@ -5,6 +5,9 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCodes;
 import barnabas.access.Permissions;
 import barnabas.access.Permissions.Wanted;
+import barnabas.events.ChangeEvents;
+import barnabas.events.Events;
+import barnabas.events.Requester;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -31,6 +34,22 @@ public record Visitor(Permissions permissions, BooleanSupplier authenticated) {
         return request.addAttribute(KEY, this);
     }
 
+    /** The request's visitor, as the events of its changes name it. */
+    public static Requester requester(HttpRequest request) {
+        return Requester.of(of(request).permissions().client());
+    }
+
+    /** Reports the changes that a request makes without the controller. */
+    public static ChangeEvents changes(HttpRequest request, Events auditLog) {
+        return new ChangeEvents(auditLog, requester(request), name(request));
+    }
+
+    /** Such as {@code DELETE /api/topics/orders}. */
+    public static String name(HttpRequest request) {
+        return request.method().name() + " /"
+                + String.join("/", request.getUri().pathSegments());
+    }
+
     public boolean mayDescribe(ResourceType type, String name) {
         return permissions.mayKnowOf(AclOperation.DESCRIBE, type, name);
     }
@@ -42,9 +61,7 @@ public record Visitor(Permissions permissions, BooleanSupplier authenticated) {
 
     /** Whether the request's visitor has a permission. If not, that is reported. */
     static boolean isAllowed(HttpRequest request, Wanted wanted) {
-        String name = request.method().name() + " /"
-                + String.join("/", request.getUri().pathSegments());
-        return of(request).permissions().allow(name, wanted.operation(), wanted.type(), wanted.name());
+        return of(request).permissions().allow(name(request), wanted.operation(), wanted.type(), wanted.name());
     }
 
     /** Throws a {@link Refusal} if the request's visitor lacks the permission. */

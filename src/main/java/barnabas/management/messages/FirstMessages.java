@@ -50,12 +50,8 @@ final class FirstMessages implements Gathering {
         this.filter = query.filter().toLowerCase(Locale.ROOT);
         logs.forEach((partition, log) -> {
             unread.add(partition);
-            advanceTo(partition, first(log));
+            advanceTo(partition, query.first(partition, log));
         });
-    }
-
-    private long first(Log log) {
-        return log.clamp(query.timeMs() == null ? query.from() : Objects.requireNonNullElse(log.atTime(), log.end()));
     }
 
     @Override
@@ -140,8 +136,11 @@ final class FirstMessages implements Gathering {
     public MessageViews.Messages result(List<Integer> leaderless) {
         List<MessageViews.Reach> reached = new ArrayList<>();
         logs.forEach((partition, log) -> reached.add(new MessageViews.Reach(
-                partition, log.start(), log.end(), first(log), next.getOrDefault(partition, log.end()))));
-        return new MessageViews.Messages(
-                found.values().stream().sorted(BY_TIME).toList(), reached, leaderless, scanned, endReason());
+                partition,
+                log.start(),
+                log.end(),
+                query.first(partition, log),
+                next.getOrDefault(partition, log.end()))));
+        return MessageViews.Messages.of(query, List.copyOf(found.values()), reached, leaderless, scanned, endReason());
     }
 }

@@ -1,6 +1,5 @@
 package barnabas.management.messages;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +14,6 @@ interface Gathering {
 
     /** About how many bytes of keys, values and headers one response contains. */
     long RESPONSE_BYTES_MAX = 4 << 20;
-
-    Comparator<MessageViews.Message> BY_TIME = Comparator.comparingLong(MessageViews.Message::timestampMs)
-            .thenComparingInt(MessageViews.Message::partition)
-            .thenComparingLong(MessageViews.Message::offset);
 
     /**
      * The start and end offsets of a partition's log.
@@ -48,6 +43,6 @@ interface Gathering {
      */
     boolean advanceTo(int partition, long offset);
 
-    /** The messages in order of time, across all partitions. */
+    /** The messages in order of time, but within a partition in order of their offsets. */
     MessageViews.Messages result(List<Integer> leaderless);
 }

@@ -5,6 +5,7 @@ import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.StatusCodes;
 import akka.japi.Pair;
+import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import barnabas.broker.ClusterView;
 import barnabas.management.groups.GroupResponders;
@@ -23,12 +24,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
@@ -39,9 +44,13 @@ import org.jspecify.annotations.Nullable;
  * a {@link Refusal}. Thread-safe.
  */
 final class MessageReader {
+    static final String BLOCKING_DISPATCHER = "akka.actor.default-blocking-io-dispatcher";
+
     private static final Duration OFFSETS_WITHIN = Duration.ofSeconds(4);
     private static final Duration READ_WITHIN = Duration.ofSeconds(5);
     private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(10);
+
+    private static final Duration STALLED_MAX = Duration.ofSeconds(10);
 
     /** The pause before a leader is asked again that had no answer or nothing new. */
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(100);
@@ -62,24 +71,69 @@ final class MessageReader {
 
     CompletionStage<MessageViews.Messages> read(TopicImage topic, MessagesQuery query) {
         Chosen chosen = chosen(topic, query.partition());
-        return extents(topic, chosen.led(), query.timeMs(), deadlineAfter(OFFSETS_WITHIN))
-                .thenCompose(extents -> {
-                    Map<Integer, Gathering.Log> logs = new HashMap<>();
-                    extents.forEach((partition, extent) ->
-                            logs.put(partition, new Gathering.Log(extent.start(), extent.end(), extent.atTimestamp())));
-                    Gathering gathering = Gathering.of(query, logs);
-                    return gather(topic, gathering.nextRound(), gathering, deadlineAfter(READ_WITHIN))
-                            .thenCompose(done -> {
-                                MessageViews.Messages found = gathering.result(chosen.leaderless());
-                                return withOutcomes(topic, found.messages())
-                                        .thenApply(all -> new MessageViews.Messages(
-                                                all,
-                                                found.reached(),
-                                                found.leaderless(),
-                                                found.scanned(),
-                                                found.ended()));
-                            });
-                });
+        return logs(topic, chosen.led(), query.timeMs()).thenCompose(logs -> {
+            Gathering gathering = Gathering.of(query, logs);
+            return gather(topic, gathering.nextRound(), gathering, deadlineAfter(READ_WITHIN))
+                    .thenApply(done -> gathering.result(chosen.leaderless()))
+                    .thenCompose(found -> withOutcomes(topic, found.messages()).thenApply(found::with));
+        });
+    }
+
+    /** Where the logs of these partitions begin and end, and their first offsets at or after a time. */
+    CompletionStage<SortedMap<Integer, Gathering.Log>> logs(
+            TopicImage topic, List<Integer> partitions, @Nullable Long timeMs) {
+        return extents(topic, partitions, timeMs, deadlineAfter(OFFSETS_WITHIN)).thenApply(extents -> {
+            SortedMap<Integer, Gathering.Log> logs = new TreeMap<>();
+            extents.forEach((partition, extent) ->
+                    logs.put(partition, new Gathering.Log(extent.start(), extent.end(), extent.atTimestamp())));
+            return logs;
+        });
+    }
+
+    /**
+     * All records of a partition from {@code from} on and below {@code end}. The stream fails if the leader delivers
+     * nothing for too long. It decompresses, so run it on threads that may block.
+     */
+    Source<ConsumerRecord<byte[], byte[]>, NotUsed> range(TopicImage topic, int partition, long from, long end) {
+        return Source.unfoldAsync(
+                        from,
+                        offset -> offset >= end
+                                ? CompletableFuture.completedFuture(Optional.<Pair<Long, PartRecords>>empty())
+                                : readOn(topic, partition, offset, deadlineAfter(STALLED_MAX))
+                                        .thenApply(Optional::of))
+                .flatMapConcat(records -> Source.fromIterator(() -> records))
+                .map(ReadRecord::record)
+                .takeWhile(record -> record.offset() < end);
+    }
+
+    /** The record at an offset. Fails with a {@link Refusal} if there is none. */
+    CompletionStage<ConsumerRecord<byte[], byte[]>> one(TopicImage topic, int partition, long offset) {
+        return logs(topic, List.of(partition), null)
+                .thenApply(logs -> Objects.requireNonNull(logs.get(partition)))
+                .thenCompose(log -> range(topic, partition, log.clamp(offset), log.clamp(offset + 1))
+                        .async(BLOCKING_DISPATCHER, 1)
+                        .runWith(Sink.headOption(), system))
+                .thenApply(found -> found.orElseThrow(() -> new Refusal(
+                        StatusCodes.NOT_FOUND,
+                        "There is no message at offset " + offset + " of '" + topic.name() + "-" + partition + "'.")));
+    }
+
+    /** The offset behind the next batches, and their records. */
+    private CompletionStage<Pair<Long, PartRecords>> readOn(
+            TopicImage topic, int partition, long from, long untilNanos) {
+        return messages.read(topic, Map.of(partition, from)).thenCompose(parts -> {
+            for (Part part : parts) {
+                long next = PartRecords.next(part, from);
+                if (next > from || part.error() == Errors.CORRUPT_MESSAGE) {
+                    return CompletableFuture.completedFuture(
+                            Pair.create(next, new PartRecords(topic.name(), part, from)));
+                }
+            }
+            if (isOver(untilNanos)) {
+                throw unreadable(topic, partition);
+            }
+            return after(RETRY_BACKOFF, () -> readOn(topic, partition, from, untilNanos));
+        });
     }
 
     /** Adds to each message of a transaction how that has ended. */

@@ -1,6 +1,9 @@
 package barnabas.management.messages;
 
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The responses on the records of topics. Renaming a component renames a JSON field, and breaks clients. */
@@ -11,9 +14,49 @@ final class MessageViews {
     /**
      * {@code ended} says why there are no more messages: "end" (of the partitions), "limit", or "bytes" or "time" (the
      * limits of one request). {@code scanned} is the number of records that were searched. {@code leaderless} lists
-     * partitions that could not be read because they have no leader.
+     * partitions that could not be read because they have no leader. {@code older} and {@code newer} are values for the
+     * parameters of these names, with which the pages before and after this one are read. Each is null at its end.
      */
-    record Messages(List<Message> messages, List<Reach> reached, List<Integer> leaderless, int scanned, String ended) {}
+    record Messages(
+            List<Message> messages,
+            List<Reach> reached,
+            List<Integer> leaderless,
+            int scanned,
+            String ended,
+            @Nullable String older,
+            @Nullable String newer) {
+        static Messages of(
+                MessagesQuery query,
+                List<Message> messages,
+                List<Reach> reached,
+                List<Integer> leaderless,
+                int scanned,
+                String ended) {
+            boolean hasOlder = reached.stream().anyMatch(reach -> reach.from() > reach.start());
+            boolean hasNewer = reached.stream().anyMatch(reach -> reach.next() < reach.end());
+            return new Messages(
+                    messages,
+                    reached,
+                    leaderless,
+                    scanned,
+                    ended,
+                    hasOlder ? cursor(query, reached, leaderless, Reach::from) : null,
+                    hasNewer ? cursor(query, reached, leaderless, Reach::next) : null);
+        }
+
+        /** A partition without a leader keeps its place, so that a later page can go on there. */
+        private static String cursor(
+                MessagesQuery query, List<Reach> reached, List<Integer> leaderless, ToLongFunction<Reach> border) {
+            SortedMap<Integer, Long> offsets = new TreeMap<>();
+            reached.forEach(reach -> offsets.put(reach.partition(), border.applyAsLong(reach)));
+            leaderless.forEach(partition -> offsets.put(partition, query.border(partition)));
+            return Cursor.of(offsets).encode();
+        }
+
+        Messages with(List<Message> others) {
+            return new Messages(others, reached, leaderless, scanned, ended, older, newer);
+        }
+    }
 
     /**
      * The part of a partition that was read. It begins at {@code from}, and {@code next} is the offset behind it.

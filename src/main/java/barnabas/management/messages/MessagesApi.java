@@ -16,7 +16,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.http.javadsl.marshalling.sse.EventStreamMarshalling;
 import akka.http.javadsl.model.HttpRequest;
-import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.sse.ServerSentEvent;
 import akka.http.javadsl.server.PathMatcher1;
@@ -32,28 +31,27 @@ import barnabas.management.http.Parameters;
 import barnabas.management.http.Refusal;
 import barnabas.management.http.StreamSlots;
 import barnabas.management.http.Subject;
+import barnabas.management.http.Visitor;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.internals.RecordHeader;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code GET /api/topics/TOPIC/messages} returns records of a topic. {@code GET .../messages/stream} sends new records
- * as server-sent events. {@code POST} writes one: {@code {"key":"k","value":"v","headers":{"a":"b"},"partition":0}}.
+ * as server-sent events, and {@code GET .../messages/download} all records of a search as a file.
+ * {@code POST} writes one: {@code {"key":"k","value":"v","headers":{"a":"b"},"partition":0}}.
  */
 public final class MessagesApi implements Subject {
     /** The most requests that read at once. Each has its own connections and buffers. */
@@ -69,14 +67,12 @@ public final class MessagesApi implements Subject {
 
     private static final Duration TAIL_EVERY = Duration.ofMillis(500);
     private static final Duration HEARTBEAT_AFTER = Duration.ofSeconds(10);
-    private static final String BAD_BODY_MESSAGE =
-            "Expected a body like {\"key\":\"k\",\"value\":\"v\",\"headers\":{\"a\":\"b\"},\"partition\":0}."
-                    + " Only the value is required, and it may be null.";
 
     private final ClusterView cluster;
     private final MessageReader reader;
     private final Semaphore readers = new Semaphore(READERS_MAX);
     private final StreamSlots tails;
+    private final Downloads downloads;
     private final MessagesResponder.Parts local;
 
     /** @param blocking threads that may read from the disk */
@@ -90,6 +86,7 @@ public final class MessagesApi implements Subject {
         this.cluster = cluster;
         this.reader = new MessageReader(cluster, system);
         this.tails = new StreamSlots(TAILS_MAX, system);
+        this.downloads = new Downloads(reader, system);
         this.local = new MessagesResponder.Parts(cluster.metadata(), replicas, gate, meters, blocking);
     }
 
@@ -104,6 +101,9 @@ public final class MessagesApi implements Subject {
         return List.of(
                 get(messages, topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::read))),
                 post(messages, topic -> requires(WRITE, TOPIC, topic, request -> write(request, topic))),
+                get(
+                        messages.slash("download"),
+                        topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::download))),
                 get(
                         messages.slash("stream"),
                         topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::tail))));
@@ -130,15 +130,22 @@ public final class MessagesApi implements Subject {
     // reading
 
     private Route read(TopicImage topic, MessagesQuery query) {
+        return Json.respondLater(asReader(() -> reader.read(topic, query)));
+    }
+
+    private Route download(TopicImage topic, MessagesQuery query) {
+        return completeWithFuture(downloads.download(topic, query));
+    }
+
+    private <T> CompletionStage<T> asReader(Supplier<CompletionStage<T>> reading) {
         if (!readers.tryAcquire()) {
-            return complete(Json.failure(
+            throw new Refusal(
                     StatusCodes.TOO_MANY_REQUESTS,
-                    "Too many requests are reading messages. Limit: " + READERS_MAX + ". Try again."));
+                    "Too many requests are reading messages. Limit: " + READERS_MAX + ". Try again.");
         }
-        return completeWithFuture(CompletableFuture.completedFuture(topic)
-                .thenCompose(asked -> reader.read(asked, query))
-                .thenApply(Json::ok)
-                .whenComplete((answer, failure) -> readers.release()));
+        return CompletableFuture.completedFuture(reading)
+                .thenCompose(Supplier::get)
+                .whenComplete((result, failure) -> readers.release());
     }
 
     // following
@@ -186,51 +193,21 @@ public final class MessagesApi implements Subject {
     // writing
 
     private Route write(HttpRequest request, String topic) {
-        return new JsonPost("key", "value", "headers", "partition").route(request, body -> write(topic, body));
+        return new JsonPost(GivenRecord.FIELDS).route(request, body -> record(request, topic, new GivenRecord(body))
+                .thenCompose(record ->
+                        reader.write(existing(topic, Objects.requireNonNullElse(record.partition(), -1)), record))
+                .thenApply(Json::ok));
     }
 
-    private CompletionStage<HttpResponse> write(String name, JsonNode body) {
-        JsonNode partition = body.path("partition");
-        boolean anywhere = partition.isMissingNode() || partition.isNull();
-        if (!isText(body.path("key"), true)
-                || !isText(body.path("value"), false)
-                || !(anywhere || (partition.isInt() && partition.asInt() >= 0))
-                || !areHeaders(body.path("headers"))) {
-            return Json.refuse(StatusCodes.BAD_REQUEST, BAD_BODY_MESSAGE);
+    private CompletionStage<ProducerRecord<byte[], byte[]>> record(
+            HttpRequest request, String topic, GivenRecord given) {
+        GivenRecord.Original original = given.original();
+        if (original == null) {
+            return CompletableFuture.completedFuture(given.to(topic, null));
         }
-        TopicImage topic = existing(name, anywhere ? -1 : partition.asInt());
-        List<Header> headers = new ArrayList<>();
-        body.path("headers")
-                .properties()
-                .forEach(header -> headers.add(new RecordHeader(header.getKey(), bytes(header.getValue()))));
-        return reader.write(
-                        topic,
-                        new ProducerRecord<>(
-                                name,
-                                anywhere ? null : partition.asInt(),
-                                bytes(body.path("key")),
-                                bytes(body.path("value")),
-                                headers))
-                .thenApply(Json::ok);
-    }
-
-    private static boolean isText(JsonNode node, boolean mayBeMissing) {
-        return node.isTextual() || node.isNull() || (mayBeMissing && node.isMissingNode());
-    }
-
-    private static boolean areHeaders(JsonNode headers) {
-        if (!headers.isObject() && !headers.isMissingNode()) {
-            return false;
-        }
-        for (JsonNode header : headers) {
-            if (!isText(header, false)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static byte @Nullable [] bytes(JsonNode text) {
-        return text.isTextual() ? text.asText().getBytes(StandardCharsets.UTF_8) : null;
+        Visitor.require(request, READ, TOPIC, original.topic());
+        TopicImage source = existing(original.topic(), original.partition());
+        return asReader(() -> reader.one(source, original.partition(), original.offset()))
+                .thenApply(stored -> given.to(topic, stored));
     }
 }

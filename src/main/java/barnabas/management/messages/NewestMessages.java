@@ -25,6 +25,11 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 final class NewestMessages implements Gathering {
     private static final int GROWTH = 8;
 
+    private static final Comparator<MessageViews.Message> BY_TIME = Comparator.comparingLong(
+                    MessageViews.Message::timestampMs)
+            .thenComparingInt(MessageViews.Message::partition)
+            .thenComparingLong(MessageViews.Message::offset);
+
     /** What is known of one partition. Everything from {@code searchedFrom} to {@code end} was searched. */
     private static final class Search {
         final Log log;
@@ -68,7 +73,7 @@ final class NewestMessages implements Gathering {
     NewestMessages(MessagesQuery query, Map<Integer, Log> logs) {
         this.query = query;
         this.filter = query.filter().toLowerCase(Locale.ROOT);
-        logs.forEach((partition, log) -> searches.put(partition, new Search(log, log.clamp(query.before()))));
+        logs.forEach((partition, log) -> searches.put(partition, new Search(log, query.end(partition, log))));
     }
 
     @Override
@@ -180,8 +185,9 @@ final class NewestMessages implements Gathering {
                     count < search.matches.size() ? search.matches.get(count).offset() + 1 : search.searchedFrom;
             reached.add(new MessageViews.Reach(partition, search.log.start(), search.log.end(), from, search.end));
         });
-        return new MessageViews.Messages(
-                newest.stream().sorted(BY_TIME).toList(), reached, leaderless, scanned, endReason(newest, reached));
+        String ended = endReason(newest, reached);
+        Collections.reverse(newest);
+        return MessageViews.Messages.of(query, newest, reached, leaderless, scanned, ended);
     }
 
     private String endReason(List<MessageViews.Message> newest, List<MessageViews.Reach> reached) {

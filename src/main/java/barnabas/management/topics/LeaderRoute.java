@@ -7,8 +7,10 @@ import akka.http.javadsl.server.Route;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.balance.Transfers;
 import barnabas.broker.balance.Transfers.LeaderTransfer;
+import barnabas.events.Events;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
+import barnabas.management.http.Visitor;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
@@ -23,14 +25,14 @@ import org.apache.kafka.common.protocol.Errors;
  * {@code POST /api/topics/TOPIC/partitions/N/leader} with {@code {"broker":2}} makes another broker the partition's
  * leader.
  */
-record LeaderRoute(MetadataCache metadata, Transfers transfers) {
+record LeaderRoute(MetadataCache metadata, Transfers transfers, Events auditLog) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     Route transfer(HttpRequest request, String topic, int partition) {
-        return new JsonPost("broker").route(request, body -> transfer(topic, partition, body));
+        return new JsonPost("broker").route(request, body -> transfer(request, topic, partition, body));
     }
 
-    private CompletionStage<HttpResponse> transfer(String name, int partition, JsonNode body) {
+    private CompletionStage<HttpResponse> transfer(HttpRequest request, String name, int partition, JsonNode body) {
         int to = broker(body.path("broker"));
         if (to < 0) {
             return Json.refuse(
@@ -50,7 +52,12 @@ record LeaderRoute(MetadataCache metadata, Transfers transfers) {
         PartitionId id = new PartitionId(name, partition, topic.id());
         return transfers
                 .transfer(List.of(new LeaderTransfer(id, new BrokerId(to))), TIMEOUT)
-                .thenApply(outcomes -> response(outcomes.get(0), to));
+                .thenApply(outcomes -> {
+                    if (outcomes.get(0) == Errors.NONE) {
+                        Visitor.changes(request, auditLog).leaderMoved(name, partition, to);
+                    }
+                    return response(outcomes.get(0), to);
+                });
     }
 
     private static HttpResponse response(Errors outcome, int to) {

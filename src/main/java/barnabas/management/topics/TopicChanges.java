@@ -46,7 +46,7 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
     }
 
     Route move(HttpRequest request, String topic, int partition) {
-        return new JsonPost("replicas").route(request, body -> move(topic, partition, body));
+        return new JsonPost("replicas").route(request, body -> move(request, topic, partition, body));
     }
 
     private CompletionStage<HttpResponse> create(HttpRequest request, JsonNode body) {
@@ -77,7 +77,7 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
         GivenConfigs configs = GivenConfigs.parse(body.path(CONFIGS), TopicConfigs::key);
         NewTopic topic = new NewTopic(name, partitions.asInt(-1), factor.asInt(-1), Map.of(), configs.set());
         return controller
-                .ask(api -> api.createTopics(List.of(topic), false, TIMEOUT))
+                .ask(request, api -> api.createTopics(List.of(topic), false, TIMEOUT))
                 .thenApply(created -> {
                     requireDone(created.outcome(), wrongField(created.outcome(), configs));
                     return Json.response(
@@ -117,7 +117,7 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
             }
             List<MorePartitions> more = List.of(new MorePartitions(topic, total.asInt(), List.of()));
             return controller
-                    .ask(api -> api.createPartitions(more, false, TIMEOUT))
+                    .ask(request, api -> api.createPartitions(more, false, TIMEOUT))
                     .thenApply(outcome -> {
                         requireDone(outcome, PARTITIONS);
                         return Json.ok(new TopicViews.PartitionCount(topic, total.asInt()));
@@ -125,7 +125,7 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
         });
     }
 
-    CompletionStage<HttpResponse> delete(String name) {
+    CompletionStage<HttpResponse> delete(HttpRequest request, String name) {
         TopicImage topic = metadata.image().topic(name);
         if (topic == null) {
             return CompletableFuture.completedFuture(Refusal.unknownTopic(name).response());
@@ -136,11 +136,11 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
                     name + " is an internal topic. Without it, coordinators would lose all that they have stored.");
         }
         return controller
-                .ask(api -> api.deleteTopics(List.of(topic.id()), TIMEOUT))
+                .ask(request, api -> api.deleteTopics(List.of(topic.id()), TIMEOUT))
                 .thenApply(outcome -> done(outcome, new TopicViews.Deleted(name)));
     }
 
-    private CompletionStage<HttpResponse> move(String name, int partition, JsonNode body) {
+    private CompletionStage<HttpResponse> move(HttpRequest request, String name, int partition, JsonNode body) {
         List<BrokerId> replicas = new ArrayList<>();
         for (JsonNode broker : body.path("replicas")) {
             if (!broker.isInt() || broker.asInt() < 0) {
@@ -155,7 +155,10 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
                     "The body must list the brokers for the replicas, for example {\"replicas\":[1,2,3]}.");
         }
         return controller
-                .ask(api -> api.alterReassignments(List.of(new Reassignment(name, partition, replicas)), true, TIMEOUT))
+                .ask(
+                        request,
+                        api -> api.alterReassignments(
+                                List.of(new Reassignment(name, partition, replicas)), true, TIMEOUT))
                 .thenApply(outcome -> done(outcome, new TopicViews.Moving(BrokerId.numbers(replicas))));
     }
 

@@ -26,23 +26,40 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
 import barnabas.controller.ControllerApi;
+import barnabas.events.Events;
 import barnabas.management.http.ControllerRequests;
 import barnabas.management.http.Endpoint;
+import barnabas.management.http.ListOrder;
+import barnabas.management.http.NameSearch;
 import barnabas.management.http.Parameters;
 import barnabas.management.http.Refusal;
 import barnabas.management.http.RequestLimits;
 import barnabas.management.http.Subject;
 import barnabas.management.http.Visitor;
+import barnabas.management.topics.TopicViews.TopicStanding;
+import barnabas.management.topics.TopicViews.TopicUsage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /api/topics}: lists, describes, creates and deletes topics, and moves the leaders and replicas of partitions. */
 public final class TopicsApi implements Subject {
+    private static final Map<String, Comparator<TopicStanding>> COLUMNS = Map.of(
+            "name", Comparator.comparing(TopicStanding::name),
+            "partitions", Comparator.comparingInt(TopicStanding::partitions),
+            "replicationFactor", Comparator.comparingInt(TopicStanding::replicationFactor),
+            "records", byUsage(TopicUsage::records),
+            "sizeBytes", byUsage(TopicUsage::sizeBytes),
+            "bytesInPerSecond", byUsage(TopicUsage::bytesInPerSecond),
+            "bytesOutPerSecond", byUsage(TopicUsage::bytesOutPerSecond));
 
     private final TopicsReader reader;
     private final MetadataCache metadata;
@@ -56,12 +73,13 @@ public final class TopicsApi implements Subject {
             ReplicaDirectory replicas,
             RecentUsage usage,
             Supplier<@Nullable ControllerApi> controller,
-            Transfers transfers) {
+            Transfers transfers,
+            Events auditLog) {
         this.reader = new TopicsReader(cluster, replicas);
         this.metadata = cluster.metadata();
         this.usage = usage;
         this.changes = new TopicChanges(cluster.metadata(), new ControllerRequests(controller));
-        this.leader = new LeaderRoute(cluster.metadata(), transfers);
+        this.leader = new LeaderRoute(cluster.metadata(), transfers, auditLog);
     }
 
     @Override
@@ -72,7 +90,8 @@ public final class TopicsApi implements Subject {
                 get(TOPIC_PATH, name -> requires(DESCRIBE, TOPIC, name, request -> describe(request, name))),
                 delete(
                         TOPIC_PATH,
-                        name -> requires(DELETE, TOPIC, name, request -> completeWithFuture(changes.delete(name)))),
+                        name -> requires(
+                                DELETE, TOPIC, name, request -> completeWithFuture(changes.delete(request, name)))),
                 post(
                         TOPIC_PATH.slash("partitions"),
                         name -> requires(ALTER, TOPIC, name, request -> changes.addPartitions(request, name))),
@@ -88,17 +107,24 @@ public final class TopicsApi implements Subject {
 
     private Route list(HttpRequest request) {
         Map<String, String> parameters = Parameters.of(request);
-        String part = parameters.getOrDefault("contains", "");
         boolean hidesInternal = Parameters.isTrue(parameters, "hideInternal");
         Visitor visitor = Visitor.of(request);
-        TopicsReader.Page page = reader.page(
-                RequestLimits.pageSize(parameters),
-                parameters.getOrDefault("after", ""),
-                name -> name.contains(part)
-                        && !(hidesInternal && Topic.isInternal(name))
-                        && visitor.mayDescribe(TOPIC, name));
-        return onSuccess(
-                usage.of(TopicsReader.brokers(page.topics())), reports -> respond(reader.topics(page, reports)));
+        Predicate<String> wanted = NameSearch.of(parameters)
+                .and(name -> !(hidesInternal && Topic.isInternal(name)) && visitor.mayDescribe(TOPIC, name));
+        Optional<ListOrder<TopicStanding>> order = ListOrder.of(parameters, COLUMNS);
+        TopicsReader.Page page = order.isPresent()
+                ? reader.all(wanted)
+                : reader.page(RequestLimits.pageSize(parameters), parameters.getOrDefault("after", ""), wanted);
+        return onSuccess(usage.of(TopicsReader.brokers(page.topics())), reports -> {
+            TopicViews.Topics topics = reader.topics(page, reports);
+            return respond(order.map(by -> by.page(topics.topics(), false, parameters))
+                    .map(sorted -> new TopicViews.Topics(sorted.items(), sorted.next(), topics.silent()))
+                    .orElse(topics));
+        });
+    }
+
+    private static Comparator<TopicStanding> byUsage(ToLongFunction<TopicUsage> figure) {
+        return ListOrder.byNumber(topic -> topic.usage() == null ? null : figure.applyAsLong(topic.usage()));
     }
 
     private Route describe(HttpRequest request, String name) {

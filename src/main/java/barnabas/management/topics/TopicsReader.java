@@ -54,6 +54,18 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
         return new Page(image, page.stream().map(topics::get).toList(), more ? page.get(limit - 1) : null);
     }
 
+    /** All wanted topics, in order of their names. */
+    Page all(Predicate<String> wanted) {
+        MetadataImage image = cluster.image();
+        return new Page(
+                image,
+                image.topics().values().stream()
+                        .filter(topic -> wanted.test(topic.name()))
+                        .sorted(Comparator.comparing(TopicImage::name))
+                        .toList(),
+                null);
+    }
+
     /** The brokers that may lead partitions of these topics. */
     static Set<BrokerId> brokers(List<TopicImage> topics) {
         Set<BrokerId> brokers = new HashSet<>();

@@ -1,5 +1,6 @@
 package barnabas.management.transactions;
 
+import barnabas.management.http.NameSearch;
 import barnabas.management.http.Parameters;
 import barnabas.management.http.Refusal;
 import barnabas.model.TopicPartition;
@@ -39,7 +40,7 @@ record TransactionFilter(String contains, boolean open, long olderThanMs, @Nulla
 
     boolean admits(TransactionView transaction, long nowMs) {
         boolean anyState = !open && olderThanMs == 0 && topic == null;
-        return transaction.transactionalId().contains(contains)
+        return new NameSearch(contains).test(transaction.transactionalId())
                 && (anyState || transaction.state().isOpen())
                 && (olderThanMs == 0 || nowMs - transaction.state().startMs() >= olderThanMs)
                 && (topic == null || transaction.partitions().stream().anyMatch(this::isChosen));

@@ -1,6 +1,5 @@
 package barnabas.management.transactions;
 
-import static akka.http.javadsl.server.PathMatchers.segment;
 import static barnabas.management.http.Endpoint.PARTITION_PATH;
 import static barnabas.management.http.Endpoint.api;
 import static barnabas.management.http.Endpoint.get;
@@ -26,6 +25,7 @@ import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
 import barnabas.management.http.Parameters;
+import barnabas.management.http.PathNames;
 import barnabas.management.http.RequestLimits;
 import barnabas.management.http.Subject;
 import barnabas.management.http.VisibleList;
@@ -54,7 +54,7 @@ public final class TransactionsApi implements Subject {
 
     @Override
     public List<Endpoint> endpoints() {
-        PathMatcher1<String> one = api("transactions").slash(segment());
+        PathMatcher1<String> one = api("transactions").slash(PathNames.name());
         return List.of(
                 get(api("transactions"), checksEachResource(this::list)),
                 get(one, id -> requires(DESCRIBE, TRANSACTIONAL_ID, id, request -> describe(request, id))),

@@ -131,19 +131,16 @@ final class KafkaProperties {
         });
         if (!ofCluster.isEmpty()) {
             file.note("The file cannot have these settings. Set them before you create topics:\n"
-                    + "  kafka-configs --bootstrap-server HOST:PORT --alter --entity-type brokers --entity-default"
-                    + ofCluster.stream()
-                            .map(KafkaProperties::forKafkaConfigs)
-                            .collect(Collectors.joining(",", " --add-config '", "'")));
+                    + "  barnabas cluster config --bootstrap HOST:PORT"
+                    + ofCluster.stream().map(KafkaProperties::asOption).collect(Collectors.joining()));
         }
         if (!unused.isEmpty()) {
             file.note("These have no counterpart, or no listener uses them: " + String.join(", ", unused) + ".");
         }
     }
 
-    private static String forKafkaConfigs(Entry entry) {
-        String value = String.join(",", entry.list());
-        return entry.key() + "=" + (entry.list().size() == 1 ? value : "[" + value + "]");
+    private static String asOption(Entry entry) {
+        return " --set '" + entry.key() + "=" + String.join(",", entry.list()) + "'";
     }
 
     private static String ownHost() {

@@ -1,4 +1,4 @@
-// What the pages need beyond htmx: timers that refresh them, the charts, and lists of limited length.
+// What the pages need beyond htmx: timers that refresh them, lists that get new rows, and the charts.
 "use strict";
 (() => {
   const TICK_MS = 4000;
@@ -13,16 +13,44 @@
     if (++ticks % SLOW_TICKS === 0) htmx.trigger(body, "slow-tick");
   }, TICK_MS);
 
-  // For about 15 seconds, a browser keeps the pages that the user has left, and their connections. It opens at most six
-  // connections to a broker, so the seventh page would wait.
-  const streams = new Set();
-  htmx.createEventSource = (url) => {
-    const stream = new EventSource(url);
-    streams.add(stream);
-    return stream;
+  // Says why the page may be out of date.
+  const state = document.getElementById("link-state");
+  const reasons = new Set();
+  const LOST = "This broker does not respond";
+  const SELECTED = "Paused while text is selected";
+  const CROWDED = "Other windows have the live updates. Click here to get them";
+  const say = (reason, applies) => {
+    if (applies) reasons.add(reason); else reasons.delete(reason);
+    state.textContent = [LOST, SELECTED, CROWDED].find((each) => reasons.has(each)) || "";
+    state.classList.toggle("lost", reasons.has(LOST));
   };
-  addEventListener("pagehide", () => streams.forEach((stream) => stream.close()));
-  addEventListener("pageshow", (event) => event.persisted && location.reload());
+  for (const event of ["htmx:sendError", "htmx:timeout"]) body.addEventListener(event, () => say(LOST, true));
+  body.addEventListener("htmx:afterOnLoad", () => say(LOST, false));
+
+  // A refresh replaces a section. It waits while text in it is selected, and keeps its tables scrolled.
+  const parse = (html) => new DOMParser().parseFromString(html, "text/html");
+  const tables = () => [...document.querySelectorAll(".wide")];
+  let scrolled = [];
+  body.addEventListener("htmx:beforeSwap", ({ detail }) => {
+    const selection = getSelection();
+    const isRefresh = detail.requestConfig.elt === detail.target;
+    const isSelected = isRefresh && !selection.isCollapsed && selection.containsNode(detail.target, true);
+    say(SELECTED, isSelected);
+    scrolled = tables().map((table) => table.scrollLeft);
+    if (isSelected) {
+      detail.shouldSwap = false;
+      return;
+    }
+    // What the section has shown is no longer true, for example because its topic was deleted.
+    const page = parse(detail.xhr.responseText);
+    if (detail.isError || !page.getElementById(detail.target.id)) {
+      detail.shouldSwap = false;
+      const failed = Object.assign(document.createElement("p"), { className: "notice bad" });
+      failed.textContent = "The request failed with status " + detail.xhr.status + ".";
+      detail.target.replaceChildren(page.querySelector("main .notice") || failed);
+    }
+  });
+  body.addEventListener("htmx:afterSwap", () => tables().forEach((table, i) => { table.scrollLeft = scrolled[i] || 0; }));
 
   // New rows are added at the top. If there are too many, the last ones are removed.
   const trim = (list) => {
@@ -30,19 +58,77 @@
     while (list.children.length > most) list.lastElementChild.remove();
     if (!list.children.length) list.textContent = "";
   };
-  document.querySelectorAll("[data-rows-max]").forEach((list) => {
-    trim(list);
-    new MutationObserver(() => trim(list)).observe(list, { childList: true });
-  });
+  document.querySelectorAll("[data-rows-max]").forEach(trim);
 
-  // Shows a warning while the broker does not respond, because the page may be out of date.
-  const state = document.getElementById("link-state");
-  const say = (lost) => {
-    state.textContent = lost ? "This broker does not respond" : "";
-    state.classList.toggle("lost", lost);
+  // A browser opens at most six connections to a broker, for all its tabs, and each stream takes one. So a page has
+  // its stream only while it is visible, and while it is among the last three that have opened one.
+  const follow = (list) => {
+    const STREAMS_MAX = 3;
+    const self = Math.random();
+    const pages = new BroadcastChannel("streams");
+    const later = new Set();
+    let stream = null;
+    const close = () => {
+      if (!stream) return;
+      stream.close();
+      stream = null;
+      delete list.dataset.open;
+      pages.postMessage({ page: self, follows: false });
+    };
+    const open = () => {
+      later.clear();
+      say(CROWDED, false);
+      pages.postMessage({ page: self, follows: true });
+      stream = new EventSource(list.dataset.stream);
+      stream.onopen = () => {
+        list.dataset.open = "";
+        say(LOST, false);
+      };
+      // The browser connects again by itself, unless the broker has refused the stream.
+      stream.onerror = ({ target }) => (target.readyState === EventSource.CLOSED ? close() : say(LOST, true));
+      stream.addEventListener("rows", ({ data }) => {
+        const before = list.children.length;
+        list.insertAdjacentHTML("afterbegin", data);
+        [...list.children].slice(0, list.children.length - before).forEach((row) => row.classList.add("new"));
+        trim(list);
+        htmx.trigger(body, "rows");
+      });
+    };
+    // The page is read again for the rows that it has missed.
+    let resuming = false;
+    const resume = async () => {
+      if (stream || resuming || document.hidden) return;
+      resuming = true;
+      try {
+        const section = document.querySelector("section[hx-get]");
+        const answer = await fetch(section ? section.getAttribute("hx-get") : location.href);
+        const rows = parse(await answer.text()).querySelector("[data-stream]");
+        if (!rows || document.hidden) return;
+        list.replaceChildren(...rows.children);
+        open();
+        htmx.trigger(body, "rows");
+      } catch (lost) {
+        say(LOST, true);
+      } finally {
+        resuming = false;
+      }
+    };
+    pages.onmessage = ({ data }) => {
+      if (data.follows) later.add(data.page); else later.delete(data.page);
+      if (stream && later.size >= STREAMS_MAX) {
+        close();
+        say(CROWDED, true);
+      }
+    };
+    document.addEventListener("visibilitychange", () => (document.hidden ? close() : resume()));
+    for (const event of ["focus", "click"]) addEventListener(event, () => reasons.has(CROWDED) && resume());
+    body.addEventListener("slow-tick", () => later.size < STREAMS_MAX && resume());
+    // For about 15 seconds, a browser keeps the pages that the user has left, and their connections.
+    addEventListener("pagehide", close);
+    if (!document.hidden) open();
   };
-  for (const event of ["htmx:sendError", "htmx:timeout", "htmx:sseError"]) body.addEventListener(event, () => say(true));
-  for (const event of ["htmx:afterOnLoad", "htmx:sseOpen"]) body.addEventListener(event, () => say(false));
+  document.querySelectorAll("[data-stream]").forEach(follow);
+  addEventListener("pageshow", (event) => event.persisted && location.reload());
 
   document.addEventListener("keydown", (event) => {
     const box = document.querySelector("input[type=search]");
@@ -135,7 +221,7 @@
       if (ends.length) newest = Math.max(0, Math.min(...ends.filter((end) => end > Math.max(...ends) - 60000)) - 1000);
       charts.forEach((chart) => chart.plot && chart.plot.setData(data(chart)));
     } catch (lost) {
-      say(true);
+      say(LOST, true);
     }
   };
   redraw();

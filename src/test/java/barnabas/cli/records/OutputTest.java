@@ -2,6 +2,7 @@ package barnabas.cli.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.management.messages.RecordJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

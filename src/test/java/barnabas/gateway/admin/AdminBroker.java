@@ -115,7 +115,8 @@ public final class AdminBroker implements AutoCloseable {
                 Adapter.spawnAnonymous(
                         system,
                         RequestForwarder.create(() -> new ControllerLocation(SELF, 1, controller), applied::get)),
-                Adapter.toTyped(system).scheduler());
+                Adapter.toTyped(system).scheduler(),
+                () -> cache.image().featureLevel());
         client.registerBroker(
                         "castle",
                         new BrokerImage(SELF, 1, new Uuid(0, 7), "127.0.0.1", 9092, "rack-a"),
@@ -151,6 +152,8 @@ public final class AdminBroker implements AutoCloseable {
                         () -> Set.of(SELF),
                         broker -> features.highestLevel(broker),
                         Map.of("broker.id", "7", "log.retention.ms", "1000"),
+                        new TopicDefaults(2, 3, 1),
+                        Events.NONE,
                         dataDirectory,
                         system.dispatcher()),
                 Set.of(CONFIGURED_USER)));

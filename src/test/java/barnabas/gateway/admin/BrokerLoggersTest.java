@@ -2,6 +2,9 @@ package barnabas.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.events.ChangeEvents;
+import barnabas.events.Events;
+import barnabas.events.Requester;
 import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
 import ch.qos.logback.classic.Level;
@@ -18,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 class BrokerLoggersTest {
+    private static final ChangeEvents UNREPORTED =
+            new ChangeEvents(Events.NONE, new Requester("User:anna", "127.0.0.1"), "IncrementalAlterConfigs");
     private static final Logger PARENT = (Logger) LoggerFactory.getLogger("barnabas.altered");
     private static final Logger CHILD = (Logger) LoggerFactory.getLogger("barnabas.altered.child");
 
@@ -96,13 +101,14 @@ class BrokerLoggersTest {
 
     @Test
     void validateOnlyChangesNothing() {
-        assertThat(loggers.alter(resource("7", set(CHILD, "TRACE")), true).succeeded())
+        assertThat(loggers.alter(resource("7", set(CHILD, "TRACE")), true, UNREPORTED)
+                        .succeeded())
                 .isTrue();
         assertThat(CHILD.getLevel()).isNull();
     }
 
     private Outcome alter(String broker, AlterableConfig... changes) {
-        return loggers.alter(resource(broker, changes), false);
+        return loggers.alter(resource(broker, changes), false, UNREPORTED);
     }
 
     private static AlterConfigsResource resource(String broker, AlterableConfig... changes) {

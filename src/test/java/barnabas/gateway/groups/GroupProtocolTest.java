@@ -9,6 +9,7 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.transaction.MemoryCoordinator;
 import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.events.Events;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.group.GroupSettings;
@@ -97,8 +98,8 @@ class GroupProtocolTest {
         leaders.leads(new PartitionId("orders", 0, ORDERS), 1, 3, 1);
         broker = new TestBroker(
                 TestBroker.LIMITS,
-                GroupHandlers.create(
-                        new GroupContext(cache, leaders, coordinators, new NoShareLeaders(), image -> {}, Set.of())));
+                GroupHandlers.create(new GroupContext(
+                        cache, leaders, coordinators, new NoShareLeaders(), image -> {}, Set.of(), Events.NONE)));
     }
 
     @AfterAll

@@ -9,6 +9,7 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.transaction.MemoryCoordinator;
 import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.events.Events;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.group.GroupSettings;
@@ -87,7 +88,8 @@ class HeldHeartbeatProtocolTest {
                         coordinators,
                         new NoShareLeaders(),
                         image -> {},
-                        Set.of("patient"))));
+                        Set.of("patient"),
+                        Events.NONE)));
     }
 
     @AfterAll

@@ -9,6 +9,7 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.transaction.MemoryCoordinator;
 import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.events.Events;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.group.GroupSettings;
@@ -92,7 +93,8 @@ class ShareGroupProtocolTest {
                         coordinators,
                         new SomeLeaders(),
                         image -> {},
-                        Set.of())));
+                        Set.of(),
+                        Events.NONE)));
         broker.featureLevel = FeatureLevel.QUEUES;
         var join = new ShareGroupHeartbeatRequestData()
                 .setGroupId("workers")

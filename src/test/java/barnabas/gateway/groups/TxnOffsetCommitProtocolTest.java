@@ -9,6 +9,7 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.transaction.MemoryCoordinator;
 import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.events.Events;
 import barnabas.gateway.RawClient;
 import barnabas.gateway.TestBroker;
 import barnabas.group.GroupSettings;
@@ -68,7 +69,13 @@ class TxnOffsetCommitProtocolTest {
         Awaitility.await("the coordinator is ready")
                 .until(() -> !RUNNING.partitions().isEmpty());
         GroupContext context = new GroupContext(
-                cache, new FakeLeaders(SELF, replicas), COORDINATORS, new NoShareLeaders(), image -> {}, Set.of());
+                cache,
+                new FakeLeaders(SELF, replicas),
+                COORDINATORS,
+                new NoShareLeaders(),
+                image -> {},
+                Set.of(),
+                Events.NONE);
         broker = new TestBroker(
                 TestBroker.LIMITS, List.of(new TxnOffsetCommitHandler(context), new OffsetFetchHandler(context)));
     }

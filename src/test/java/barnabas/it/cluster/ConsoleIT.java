@@ -54,10 +54,6 @@ class ConsoleIT {
             Map.entry("broker", "/brokers/1"),
             Map.entry("events", "/events"));
 
-    /** Whether the stream of events is open. This reads an internal field of htmx. */
-    private static final String FOLLOWS =
-            "document.querySelector('[sse-connect]')['htmx-internal-data']?.sseEventSource?.readyState === 1";
-
     /** The rows of the events, such as an offline broker or a new leader. */
     private static final String EVENTS = ".event";
 
@@ -151,7 +147,8 @@ class ConsoleIT {
         browser.type("paym");
         soon("the search result is shown").until(() -> browser.texts("#found tbody th"), List.of("payments")::equals);
 
-        browser.type(Keys.TAB, Keys.TAB, Keys.TAB, Keys.ENTER);
+        focus("#found tbody th a");
+        browser.type(Keys.ENTER);
         soon("the page of the topic is shown").until(() -> browser.texts("h1"), List.of("payments")::equals);
         assertThat(browser.complaints()).isEmpty();
     }
@@ -223,8 +220,7 @@ class ConsoleIT {
         long began = System.nanoTime();
         for (int page = 1; page <= 8; page++) {
             open("/events?group=" + page);
-            soon("the stream of events is open")
-                    .until(() -> browser.ask(FOLLOWS).equals(true));
+            soon("the stream of events is open").until(browser::hasOpenStream);
         }
         assertThat(millisSince(began)).as("milliseconds for eight pages").isLessThan(15_000);
         assertThat(browser.complaints()).isEmpty();
@@ -236,7 +232,7 @@ class ConsoleIT {
         open("/");
         soon("the overview shows all brokers").until(() -> browser.texts(".figures dd"), figures -> figures.get(0)
                 .equals("3 of 3"));
-        soon("the stream of events is open").until(() -> browser.ask(FOLLOWS).equals(true));
+        soon("the stream of events is open").until(browser::hasOpenStream);
 
         List<String> before = browser.texts(EVENTS);
         long killed = System.nanoTime();

@@ -234,8 +234,8 @@ class ConsoleTasksIT {
                         .mapToObj(minute -> "order-" + minute)
                         .toList());
         browser.photograph("messages-from-a-time");
-        browser.follow(".pages a");
-        assertThat(browser.texts(values)).startsWith("order-169").endsWith("order-199");
+        browser.follow("#newer");
+        assertThat(browser.texts(values)).startsWith("order-170").endsWith("order-199");
     }
 
     @Test

@@ -70,6 +70,9 @@ class BalanceRouteTest extends ManagementTestBase {
         PLANS.set(busy());
         node.controller = (ControllerApi) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ControllerApi.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("onBehalfOf")) {
+                        return proxy;
+                    }
                     released.add(method.getName() + " " + arguments[0]);
                     return CompletableFuture.completedFuture(
                             arguments[0].equals("orders")

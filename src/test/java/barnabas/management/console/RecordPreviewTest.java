@@ -17,7 +17,7 @@ class RecordPreviewTest {
     void jsonIsShownIndentedAsTextAndInHex() {
         Map<String, Object> shown = RecordPreview.detailView(text("{\"price\":1.10,\"tags\":[1]}"), MOST);
 
-        assertThat(shown.get("json")).isEqualTo("{\n  \"price\" : 1.10,\n  \"tags\" : [ 1 ]\n}");
+        assertThat(shown.get("json")).isEqualTo("{\n  \"price\": 1.10,\n  \"tags\": [\n    1\n  ]\n}");
         assertThat(shown.get("text")).isEqualTo("{\"price\":1.10,\"tags\":[1]}");
         assertThat(shown.get("hex").toString())
                 .isEqualTo(
@@ -73,7 +73,7 @@ class RecordPreviewTest {
         assertThat(RecordPreview.detailView(text("{\"a\":".repeat(100) + "1" + "}".repeat(100)), MOST)
                         .get("json"))
                 .asString()
-                .hasSizeLessThan(RecordPreview.JSON_CHARS_MAX);
+                .hasSizeLessThan(IndentedJson.CHARS_MAX);
     }
 
     @Test

@@ -121,7 +121,7 @@ class GroupsRouteTest {
                 .onMessage(GroupsResponder.ListGroups.class, list -> {
                     list.replyTo()
                             .tell(new GroupsResponder.Listed(new GroupViews.Groups(
-                                    List.of(new GroupSummary(FOREIGN, "consumer", "Stable", 1)), false, null)));
+                                    List.of(GroupSummary.withoutLag(FOREIGN, "consumer", "Stable", 1)), false, null)));
                     return Behaviors.same();
                 })
                 .onMessage(GroupsResponder.DescribeGroup.class, describe -> {
@@ -320,7 +320,10 @@ class GroupsRouteTest {
     @Test
     void messagesBetweenBrokersAreSerializable() {
         SerializationTestKit wire = new SerializationTestKit(node.system);
-        wire.verifySerialization(new GroupsResponder.ListGroups(3, "a", node.system.deadLetters()), true);
+        wire.verifySerialization(
+                new GroupsResponder.ListGroups(
+                        3, "a", node.system.deadLetters(), new GroupsResponder.WithLags("kit", "orders")),
+                true);
         wire.verifySerialization(new GroupsResponder.DescribeGroup("a", node.system.deadLetters()), true);
         wire.verifySerialization(
                 new GroupsResponder.MeasureLags(
@@ -328,7 +331,7 @@ class GroupsRouteTest {
                 true);
         wire.verifySerialization(
                 new GroupsResponder.Listed(new GroupViews.Groups(
-                        List.of(new GroupSummary(FOREIGN, "consumer", "Stable", 1)), true, FOREIGN)),
+                        List.of(GroupSummary.withoutLag(FOREIGN, "consumer", "Stable", 1)), true, FOREIGN)),
                 true);
         wire.verifySerialization(new GroupsResponder.Described(Errors.NONE, DESCRIBED), true);
         GroupViews.SharePartition open = new GroupViews.SharePartition(

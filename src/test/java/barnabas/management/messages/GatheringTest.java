@@ -3,6 +3,7 @@ package barnabas.management.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.management.http.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -19,6 +21,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GatheringTest {
@@ -26,6 +29,8 @@ class GatheringTest {
     private final Map<Integer, List<ReadRecord>> logs = new TreeMap<>();
 
     private long nowMs = 1_769_860_800_000L;
+
+    private LongSupplier timestamps = () -> nowMs++;
 
     private void write(int partition, int count, String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
@@ -36,7 +41,7 @@ class GatheringTest {
                             "orders",
                             partition,
                             log.size(),
-                            nowMs++,
+                            timestamps.getAsLong(),
                             TimestampType.CREATE_TIME,
                             -1,
                             bytes.length,
@@ -214,5 +219,51 @@ class GatheringTest {
                 .isEqualTo(new MessageViews.Data(3, true, "a", null));
         assertThat(RecordViews.data(null, 10)).isEqualTo(new MessageViews.Data(-1, false, null, null));
         assertThat(RecordViews.data(new byte[0], 10)).isEqualTo(new MessageViews.Data(0, false, "", null));
+    }
+
+    /** The timestamps have {@code spread} different values, in any order. */
+    @ParameterizedTest
+    @CsvSource({"1, ''", "1, rare", "7, ''", "7, rare", "100000, ''", "100000, rare"})
+    void pagingShowsEachRecordOnceAndEachPartitionInOrderInBothDirections(int spread, String filter) {
+        Random random = new Random(spread);
+        timestamps = () -> random.nextInt(spread);
+        List<String> expected = new ArrayList<>();
+        for (int i = 0; i < 600; i++) {
+            int partition = random.nextInt(1 + random.nextInt(4));
+            String value = random.nextInt(5) == 0 ? "rare" : "usual";
+            write(partition, 1, value);
+            if (value.contains(filter)) {
+                expected.add(partition + "@" + (logs.get(partition).size() - 1));
+            }
+        }
+        String search = "limit=17&filter=" + filter;
+
+        List<MessageViews.Message> backwards = new ArrayList<>();
+        MessageViews.Messages page = read(search);
+        assertThat(page.newer()).isNull();
+        for (backwards.addAll(page.messages()); page.older() != null; backwards.addAll(0, page.messages())) {
+            page = read(search + "&older=" + page.older());
+        }
+        List<MessageViews.Message> forwards = new ArrayList<>(page.messages());
+        while (page.newer() != null) {
+            page = read(search + "&newer=" + page.newer());
+            forwards.addAll(page.messages());
+        }
+
+        for (List<MessageViews.Message> shown : List.of(backwards, forwards)) {
+            assertThat(shown)
+                    .map(each -> each.partition() + "@" + each.offset())
+                    .containsExactlyInAnyOrderElementsOf(expected);
+            logs.keySet().forEach(partition -> assertThat(shown)
+                    .filteredOn(each -> each.partition() == partition)
+                    .map(MessageViews.Message::offset)
+                    .isSorted());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"older=*", "older=gA", "newer=AAI&offset=earliest", "older=AAI&newer=AAI"})
+    void aWrongCursorIsRefused(String parameters) {
+        assertThatThrownBy(() -> read(parameters)).isInstanceOf(Refusal.class).hasMessageContaining("older");
     }
 }

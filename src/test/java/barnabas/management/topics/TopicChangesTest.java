@@ -40,6 +40,9 @@ class TopicChangesTest extends ManagementTestBase {
                 ORDERS, "orders", List.of(new PartitionImage(0, List.of(new BrokerId(1)))), Map.of())));
         node.controller = (ControllerApi) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ControllerApi.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("onBehalfOf")) {
+                        return proxy;
+                    }
                     asked.add(((List<?>) arguments[0]).get(0));
                     return CompletableFuture.completedFuture(List.of(
                             arguments[0] instanceof List<?> topics && topics.get(0) instanceof NewTopic topic

@@ -1,6 +1,6 @@
-package barnabas.cli.records;
+package barnabas.management.messages;
 
-import barnabas.cli.common.Format;
+import barnabas.management.http.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -13,13 +13,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
 /**
- * Formats a record as one line of JSON. Valid UTF-8 becomes a string. Other bytes are encoded as Base64, and
+ * Formats a record as one line of JSON, for downloads and for {@code barnabas consume}.
+ * Valid UTF-8 becomes a string. Other bytes are encoded as Base64, and
  * {@code Base64} is appended to the name of the field, so that nothing is lost.
  */
-final class RecordJson {
+public final class RecordJson {
     private RecordJson() {}
 
-    static byte[] of(ConsumerRecord<byte[], byte[]> record) {
+    public static byte[] of(ConsumerRecord<byte[], byte[]> record) {
         var json = new LinkedHashMap<String, Object>();
         json.put("topic", record.topic());
         json.put("partition", record.partition());
@@ -38,7 +39,7 @@ final class RecordJson {
         if (!headers.isEmpty()) {
             json.put("headers", headers);
         }
-        return Format.json(json).getBytes(StandardCharsets.UTF_8);
+        return (Json.text(json) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     @SuppressWarnings("NullAway") // A null in the map becomes a null in JSON.

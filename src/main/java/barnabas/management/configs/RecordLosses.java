@@ -1,0 +1,82 @@
+package barnabas.management.configs;
+
+import barnabas.config.TopicSettings;
+import barnabas.config.Units;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.apache.kafka.common.config.TopicConfig;
+import org.jspecify.annotations.Nullable;
+
+/** Says which records a change of a topic's settings would delete at once. */
+record RecordLosses(TopicSettings before, TopicSettings after) {
+    /**
+     * What a leader has reported of a partition.
+     *
+     * @param firstKept the first offset that the new retention time keeps
+     * @param bytes the size on the leader's disk; null if it is unknown
+     */
+    record Partition(long start, long firstKept, long end, @Nullable Long bytes) {}
+
+    /** Whether the change deletes anything from some topic. If not, nobody needs to ask the leaders. */
+    boolean arePossible() {
+        return shortensTime() || lowersSize() || beginsCompaction() || leavesStore();
+    }
+
+    boolean shortensTime() {
+        return limit(after, after.retentionMs()) < limit(before, before.retentionMs());
+    }
+
+    private boolean lowersSize() {
+        return limit(after, after.retentionBytes()) < limit(before, before.retentionBytes());
+    }
+
+    private boolean beginsCompaction() {
+        return after.cleanup().compacts() && !before.cleanup().compacts();
+    }
+
+    private boolean leavesStore() {
+        return before.tiering().enabled() && !after.tiering().enabled();
+    }
+
+    private static long limit(TopicSettings settings, long retention) {
+        return settings.cleanup().deletes() && retention >= 0 ? retention : Long.MAX_VALUE;
+    }
+
+    /** @param unknown the number of further partitions, of which nothing is known */
+    List<String> describe(List<Partition> partitions, int unknown) {
+        List<Partition> filled =
+                partitions.stream().filter(each -> each.end() > each.start()).toList();
+        List<String> losses = new ArrayList<>();
+        long expired = filled.stream()
+                .mapToLong(each -> each.firstKept() - each.start())
+                .sum();
+        if (shortensTime() && expired > 0) {
+            losses.add(String.format(
+                    Locale.ROOT,
+                    "Retention will delete the records that are older than %s. The topic has about %,d of them.",
+                    Units.withUnit(TopicConfig.RETENTION_MS_CONFIG, Long.toString(after.retentionMs())),
+                    expired));
+        }
+        if (lowersSize() && filled.stream().anyMatch(this::mayBeTooLarge)) {
+            losses.add("Retention will delete the oldest records of each partition that is larger than "
+                    + Units.withUnit(TopicConfig.RETENTION_BYTES_CONFIG, Long.toString(after.retentionBytes())) + ".");
+        }
+        if (beginsCompaction() && !filled.isEmpty()) {
+            losses.add("Compaction will delete all records but the newest of each key, and those without a key.");
+        }
+        if (leavesStore() && !filled.isEmpty()) {
+            losses.add("The records that are only in the store will be deleted.");
+        }
+        if (arePossible() && unknown > 0) {
+            losses.add("The change may delete records of partitions that cannot be checked now: " + unknown + " of "
+                    + (partitions.size() + unknown) + ".");
+        }
+        return losses;
+    }
+
+    /** The retention of a tiered topic also counts what is in the store. */
+    private boolean mayBeTooLarge(Partition partition) {
+        return partition.bytes() == null || before.tiering().enabled() || partition.bytes() > after.retentionBytes();
+    }
+}
