@@ -178,10 +178,10 @@ class ShareGroupsTest {
                         "▲ In mails-0, no further records are taken in: too many");
         assertThat(page.select("table[aria-labelledby=lag] tbody tr").eachText())
                 .satisfiesExactly(
-                        letters -> assertThat(letters).isEqualTo("letters-0 0 – – – the leader does not answer"),
+                        letters -> assertThat(letters).isEqualTo("letters-0 – – 0 – the leader does not answer"),
                         mails -> assertThat(mails)
-                                .startsWith("mails-0 full blocked 40 100 45 ")
-                                .endsWith(" 30 1 2 3 4 5"));
+                                .startsWith("mails-0 full blocked 45 ")
+                                .endsWith(" 40 100 30 1 2 3 4 5"));
         assertThat(page.select("#redeliver form").attr("action")).isEqualTo("/groups/mailers/redeliver");
         assertThat(Jsoup.parse(broker.get(ROOT, "/groups/billing").body()).select("#redeliver"))
                 .isEmpty();

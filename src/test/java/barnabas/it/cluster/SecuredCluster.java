@@ -43,8 +43,15 @@ final class SecuredCluster implements AutoCloseable {
     private Admin admin;
 
     void start() throws Exception {
-        cluster.start();
+        // Not Cluster.start, whose client has no password.
+        brokers().forEach(BrokerProcess::launch);
+        BrokerProcess.awaitStarted(brokers());
         admin = clients("admin").admin();
+        await("groups have their coordinators")
+                .ignoreExceptions()
+                .until(() -> admin.describeTopics(List.of("__consumer_offsets")).allTopicNames().get().values().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .allMatch(partition -> partition.isr().size() == 3));
         Users.setPassword(admin, "anna", PASSWORD, ScramMechanism.SCRAM_SHA_512);
         admin.createAcls(Stream.of(ResourceType.TOPIC, ResourceType.GROUP)
                         .map(type -> new AclBinding(
