@@ -2,6 +2,7 @@ package barnabas.broker;
 
 import barnabas.config.TopicConfigs;
 import barnabas.config.TopicSettings;
+import barnabas.events.ChangeEvents;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
@@ -11,7 +12,7 @@ import barnabas.partition.Replica.DeletedRecords;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongConsumer;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -54,19 +55,25 @@ public record RecordDeletion(
     /**
      * Deletes the records below {@code offset}.
      *
-     * @param onDeleted gets the new start of the log if the start has moved, also if the client no longer waits
+     * @param changes gets the deletion if the start of the log has moved, or may have
      */
-    public CompletionStage<DeletedRecords> delete(PartitionId partition, long offset, LongConsumer onDeleted) {
+    public CompletionStage<DeletedRecords> delete(PartitionId partition, long offset, ChangeEvents changes) {
         Errors refusal = refusal(metadata.image(), partition, offset);
         Replica replica = replicas.find(partition);
         if (refusal != Errors.NONE || replica == null) {
             return CompletableFuture.completedFuture(
                     refused(refusal == Errors.NONE ? Errors.NOT_LEADER_OR_FOLLOWER : refusal));
         }
-        long startBefore = replica.snapshot().earliestOffset();
+        Replica.Snapshot before = replica.snapshot();
+        long wanted = offset == HIGH_WATERMARK ? before.latestOffset() : offset;
         return replica.deleteRecords(offset).thenApply(deleted -> {
-            if (deleted.error() == Errors.NONE && deleted.lowWatermark() > startBefore) {
-                onDeleted.accept(deleted.lowWatermark());
+            if (deleted.error() == Errors.NONE && deleted.lowWatermark() > before.earliestOffset()) {
+                changes.recordsDeleted(partition.topic(), partition.partition(), deleted.lowWatermark());
+            } else if (deleted.error().exception() instanceof RetriableException
+                    && before.leading()
+                    && wanted > before.earliestOffset()) {
+                // The followers may have the new start. Then a repetition finds nothing to delete, and reports nothing.
+                changes.withUnknownOutcome().recordsDeleted(partition.topic(), partition.partition(), wanted);
             }
             return deleted;
         });

@@ -16,6 +16,11 @@ import java.util.TreeSet;
  */
 public record ChangeEvents(Events events, Requester requester, String request) {
 
+    /** Reports changes that may or may not have been made, because their leader has failed before it answered. */
+    public ChangeEvents withUnknownOutcome() {
+        return new ChangeEvents(event -> events.emit(event.with("outcome", "unknown")), requester, request);
+    }
+
     /** All records of the partition below {@code before} are gone. */
     public void recordsDeleted(String topic, int partition, long before) {
         emit(event(EventKind.RECORDS_DELETED).at(topic, partition).with("before", before));

@@ -29,6 +29,7 @@ final class OpenApi implements Subject {
     public List<Endpoint> endpoints() {
         return List.of(
                 get(segment("api"), unrestricted(request -> complete(Description.INDEX))),
+                get(segment("api").slash(), unrestricted(request -> complete(Description.INDEX))),
                 get(api(RESOURCE), unrestricted(request -> complete(Description.ANSWER))));
     }
 

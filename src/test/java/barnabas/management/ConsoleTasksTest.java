@@ -148,6 +148,36 @@ class ConsoleTasksTest {
     }
 
     @Test
+    void aDryRunSaysWhatMayBeDeletedAndAMisspeltOneChangesNothingEither() {
+        assertThat(broker.post(ROOT, "/api/cluster/configs", "{\"configs\":{\"log.retention.ms\":7},\"dryRun\":true}")
+                        .body())
+                .contains("may delete records of the topics that take these defaults");
+        assertThat(broker.post(
+                                ROOT,
+                                "/api/topics/orders/configs",
+                                "{\"configs\":{\"retention.ms\":7},\"dry_run\":true}")
+                        .body())
+                .contains("Write dryRun instead of dry_run");
+
+        assertThat(configs()).isEmpty();
+        assertThat(broker.node.metadata.image().clusterConfigs()).isEmpty();
+    }
+
+    @Test
+    void aSingleBrokerOffersTheReplicationFactorThatANewTopicGets() {
+        assertThat(TestNode.json(broker.get(ROOT, "/api/topic-defaults"))
+                        .path("replicationFactor")
+                        .asInt())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aQueueWithoutSettingsOrMembersLeadsToItsSettings() {
+        assertThat(page(ROOT, "/groups/mailers").select("main a").eachAttr("href"))
+                .contains("/groups/mailers/settings");
+    }
+
+    @Test
     void savingKeepsWhatSomebodyElseHasChangedMeanwhile() {
         submit(ROOT, settingsForm(), Map.of("retention.ms", "1d", "segment.ms", "1h"));
         Element opened = settingsForm();

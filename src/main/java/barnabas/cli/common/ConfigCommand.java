@@ -129,18 +129,19 @@ public abstract class ConfigCommand extends KafkaCommand {
     /** Brokers delete any key without complaint, and store any key for a broker. A typing error would go unnoticed. */
     private void requireKnown(Admin admin) throws Exception {
         Set<String> unknown = new LinkedHashSet<>(deleted);
-        if (owner().resource().type() == ConfigResource.Type.BROKER) {
+        boolean ofBrokers = owner().resource().type() == ConfigResource.Type.BROKER;
+        if (ofBrokers) {
             unknown.addAll(values.keySet());
         }
         if (!unknown.isEmpty()) {
             read(admin).forEach(entry -> unknown.remove(entry.name()));
         }
         if (!unknown.isEmpty()) {
-            throw CommandFailure.failed(capitalized(owner().kind()) + "s have no setting " + String.join(", ", unknown)
-                    + (owner().resource().type() == ConfigResource.Type.BROKER
-                            ? " that can be changed while they run"
-                            : "")
-                    + ": `barnabas " + owner().command() + "` shows all.");
+            String names = String.join(", ", unknown);
+            String sentence = ofBrokers
+                    ? "Brokers have no setting " + names + " that can be changed while they run"
+                    : capitalized(owner().kind()) + "s have no setting " + names;
+            throw CommandFailure.failed(sentence + ": `barnabas " + owner().command() + "` shows all.");
         }
     }
 

@@ -1,6 +1,7 @@
 package barnabas.gateway.admin;
 
 import barnabas.broker.RecordDeletion;
+import barnabas.events.Events;
 import barnabas.gateway.Answers;
 import barnabas.gateway.ApiHandler;
 import barnabas.gateway.ApiRequest;
@@ -27,9 +28,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Handles DeleteRecords: moves the log starts of partitions that this broker leads. */
 final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData, DeleteRecordsResponseData> {
-    /** Kafka Streams deletes what it has processed from such topics, by default twice a minute. */
-    private static final String REPARTITION_SUFFIX = "-repartition";
-
     private final AdminContext context;
     private final RecordDeletion deletion;
     private final RoutineAdvances purges = new RoutineAdvances();
@@ -76,16 +74,19 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
         PartitionId partition =
                 new PartitionId(name, asked.partitionIndex(), topic == null ? Uuid.ZERO_UUID : topic.id());
         // A copy, because the timeout of this request must not keep the deletion from being reported.
-        return deletion.delete(partition, asked.offset(), start -> report(request, partition, start))
+        return deletion.delete(
+                        partition,
+                        asked.offset(),
+                        request.changes(
+                                isRoutine(request, partition, asked.offset()) ? Events.NONE : context.auditLog()))
                 .toCompletableFuture()
                 .copy();
     }
 
-    private void report(ApiRequest<?> request, PartitionId partition, long start) {
-        boolean isRoutine = partition.topic().endsWith(REPARTITION_SUFFIX)
-                && purges.isRoutine(request.session().number(), "", partition.topicId(), partition.partition(), start);
-        if (!isRoutine) {
-            request.changes(context.auditLog()).recordsDeleted(partition.topic(), partition.partition(), start);
-        }
+    /** Kafka Streams deletes what it has processed from its repartition topics, by default twice a minute. */
+    private boolean isRoutine(ApiRequest<?> request, PartitionId partition, long offset) {
+        return partition.topic().endsWith("-repartition")
+                && request.clientId().endsWith("-admin")
+                && purges.isRoutine(request.session().number(), "", partition.topicId(), partition.partition(), offset);
     }
 }

@@ -173,6 +173,7 @@ public final class ConfigsApi implements Subject {
                         "Expected a body like {\"configs\":{\"NAME\":\"7d\",\"OTHER\":null},\"dryRun\":false}. Null returns a"
                                 + " setting to its default.");
             }
+            refuseMisspeltDryRun(body);
             boolean dryRun = body.path(DRY_RUN).asBoolean();
             GivenConfigs given = parse(target, body.path(CONFIGS));
             List<ConfigChanges> changes = List.of(new ConfigChanges(target, name, given.changes(), false));
@@ -185,6 +186,15 @@ public final class ConfigsApi implements Subject {
                                         .thenApply(deletes -> Json.ok(new ConfigViews.CheckedConfigs(deletes)))
                                 : CompletableFuture.completedFuture(Json.ok(all(target, name)));
                     });
+        });
+    }
+
+    /** Other unknown fields are ignored, but this one would make a change that was only to be checked. */
+    private static void refuseMisspeltDryRun(JsonNode body) {
+        body.fieldNames().forEachRemaining(field -> {
+            if (!field.equals(DRY_RUN) && field.matches("(?i)dry.?run|validate.?only")) {
+                throw Refusal.badField(field, "Write " + DRY_RUN + " instead of " + field + ". Nothing was changed.");
+            }
         });
     }
 
@@ -215,7 +225,8 @@ public final class ConfigsApi implements Subject {
 
     private CompletionStage<List<String>> deletions(Visitor visitor, Target target, String name, GivenConfigs given) {
         if (target != Target.TOPIC) {
-            return CompletableFuture.completedFuture(List.of());
+            return CompletableFuture.completedFuture(
+                    target == Target.BROKER ? deletionsByDefaults(visitor, given) : List.of());
         }
         TopicImage topic = existing(name);
         RecordLosses possible = new RecordLosses(
@@ -225,5 +236,23 @@ public final class ConfigsApi implements Subject {
                 ? losses.describe(topic, possible)
                 : CompletableFuture.completedFuture(
                         possible.describe(List.of(), topic.partitions().size()));
+    }
+
+    /** Asks no leader, because the change can affect all topics. */
+    private List<String> deletionsByDefaults(Visitor visitor, GivenConfigs given) {
+        BrokerConfigLayers before = broker();
+        BrokerConfigLayers after =
+                new BrokerConfigLayers(before.broker(), given.appliedTo(before.cluster()), before.node());
+        List<TopicImage> affected = cluster.image().topics().values().stream()
+                .filter(topic -> new RecordLosses(
+                                TopicConfigs.settings(topic.configs(), before),
+                                TopicConfigs.settings(topic.configs(), after))
+                        .arePossible())
+                .toList();
+        boolean mayCount = visitor.mayDescribe(CLUSTER, Permissions.CLUSTER);
+        return affected.isEmpty()
+                ? List.of()
+                : List.of("The change may delete records of the topics that take these defaults"
+                        + (mayCount ? ": " + affected.size() : "") + ".");
     }
 }

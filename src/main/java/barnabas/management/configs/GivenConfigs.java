@@ -64,7 +64,7 @@ public record GivenConfigs(Map<String, @Nullable String> values) {
         return set;
     }
 
-    /** The settings that a topic has after these changes. */
+    /** The settings that a topic or the cluster has after these changes. */
     Map<String, String> appliedTo(Map<String, String> present) {
         Map<String, String> after = new TreeMap<>(present);
         after.keySet().removeAll(values.keySet());

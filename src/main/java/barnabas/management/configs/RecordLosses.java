@@ -20,7 +20,7 @@ record RecordLosses(TopicSettings before, TopicSettings after) {
 
     /** Whether the change deletes anything from some topic. If not, nobody needs to ask the leaders. */
     boolean arePossible() {
-        return shortensTime() || lowersSize() || beginsCompaction() || leavesStore();
+        return shortensTime() || lowersSize() || compactsMore() || leavesStore();
     }
 
     boolean shortensTime() {
@@ -31,8 +31,11 @@ record RecordLosses(TopicSettings before, TopicSettings after) {
         return limit(after, after.retentionBytes()) < limit(before, before.retentionBytes());
     }
 
-    private boolean beginsCompaction() {
-        return after.cleanup().compacts() && !before.cleanup().compacts();
+    private boolean compactsMore() {
+        return after.cleanup().compacts()
+                && (!before.cleanup().compacts()
+                        || after.compaction().minCompactionLagMs()
+                                < before.compaction().minCompactionLagMs());
     }
 
     private boolean leavesStore() {
@@ -62,8 +65,8 @@ record RecordLosses(TopicSettings before, TopicSettings after) {
             losses.add("Retention will delete the oldest records of each partition that is larger than "
                     + Units.withUnit(TopicConfig.RETENTION_BYTES_CONFIG, Long.toString(after.retentionBytes())) + ".");
         }
-        if (beginsCompaction() && !filled.isEmpty()) {
-            losses.add("Compaction will delete all records but the newest of each key, and those without a key.");
+        if (compactsMore() && !filled.isEmpty()) {
+            losses.add("Compaction will delete records that have a newer one with the same key, or that have no key.");
         }
         if (leavesStore() && !filled.isEmpty()) {
             losses.add("The records that are only in the store will be deleted.");

@@ -19,6 +19,9 @@ record EmptyingPages(Api api, Pages pages, TopicForms topics) {
     CompletionStage<HttpResponse> empty(String topic, Form form) {
         boolean dryRun = !form.value("step").equals("empty");
         Map<String, Object> request = new HashMap<>(Map.of("dryRun", dryRun));
+        if (!dryRun) {
+            request.put("topicId", form.value("topicId"));
+        }
         try {
             for (String field : List.of(PARTITION, BEFORE)) {
                 if (!form.text(field).isEmpty()) {
@@ -50,6 +53,8 @@ record EmptyingPages(Api api, Pages pages, TopicForms topics) {
                 Map.of(
                         "topic",
                         topic,
+                        "topicId",
+                        planned.tree().path("topicId").asText(),
                         "partitions",
                         partitions.subList(0, Math.min(partitions.size(), SeekPages.ROWS_MAX)),
                         "more",

@@ -73,7 +73,8 @@ public final class EmptyingApi implements Subject {
                 .thenApply(extents -> asked.plan(partitions, extents))
                 .thenCompose(
                         plan -> asked.dryRun() ? CompletableFuture.completedFuture(plan) : delete(request, topic, plan))
-                .thenApply(plan -> Json.ok(new EmptyingViews.Emptied(name, asked.dryRun(), plan)));
+                .thenApply(plan ->
+                        Json.ok(new EmptyingViews.Emptied(name, topic.id().toString(), asked.dryRun(), plan)));
     }
 
     private TopicImage topicThatCanBeEmptied(String name) {

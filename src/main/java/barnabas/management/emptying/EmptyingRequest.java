@@ -16,14 +16,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which records are to be deleted.
  *
+ * @param topicId the topic that a dry run has shown; null for whichever has the name
  * @param partition null for all partitions
  * @param before null for all records
  */
-record EmptyingRequest(@Nullable Integer partition, @Nullable Long before, boolean dryRun) {
+record EmptyingRequest(@Nullable String topicId, @Nullable Integer partition, @Nullable Long before, boolean dryRun) {
+    private static final String TOPIC_ID = "topicId";
     private static final String PARTITION = "partition";
     private static final String BEFORE = "before";
     private static final String DRY_RUN = "dryRun";
-    static final Set<String> FIELDS = Set.of(PARTITION, BEFORE, DRY_RUN);
+    static final Set<String> FIELDS = Set.of(TOPIC_ID, PARTITION, BEFORE, DRY_RUN);
 
     /** Refuses an unknown field and a null, because without the field that was meant, more would be deleted. */
     static EmptyingRequest parse(JsonNode body) {
@@ -31,6 +33,7 @@ record EmptyingRequest(@Nullable Integer partition, @Nullable Long before, boole
         JsonNode before = body.path(BEFORE);
         boolean understood = body.isObject()
                 && body.properties().stream().allMatch(field -> FIELDS.contains(field.getKey()))
+                && (body.path(TOPIC_ID).isMissingNode() || body.path(TOPIC_ID).isTextual())
                 && (partition.isMissingNode() || partition.isInt())
                 && (before.isMissingNode()
                         || (before.isIntegralNumber() && before.canConvertToLong() && before.asLong() >= 0))
@@ -43,12 +46,17 @@ record EmptyingRequest(@Nullable Integer partition, @Nullable Long before, boole
             throw Refusal.badField(PARTITION, "An offset belongs to one partition. Name the partition as well.");
         }
         return new EmptyingRequest(
+                body.path(TOPIC_ID).textValue(),
                 partition.isMissingNode() ? null : partition.asInt(),
                 before.isMissingNode() ? null : before.asLong(),
                 body.path(DRY_RUN).asBoolean());
     }
 
     List<TopicPartition> partitions(TopicImage topic) {
+        if (topicId != null && !topicId.equals(topic.id().toString())) {
+            throw new Refusal(
+                    StatusCodes.CONFLICT, "'" + topic.name() + "' is another topic by now. Nothing was deleted.");
+        }
         if (partition != null && (partition < 0 || topic.partition(partition) == null)) {
             throw new Refusal(
                     StatusCodes.NOT_FOUND,

@@ -61,15 +61,10 @@ final class EmptyingResponder {
         for (DeletedOffsets offsets : delete.partitions()) {
             PartitionId partition =
                     new PartitionId(delete.topic(), offsets.partition(), Uuid.fromString(delete.topicId()));
-            all = all.thenCombine(
-                    deletion.delete(
-                            partition,
-                            offsets.before(),
-                            start -> changes.recordsDeleted(partition.topic(), partition.partition(), start)),
-                    (errors, deleted) -> {
-                        errors.add(deleted.error());
-                        return errors;
-                    });
+            all = all.thenCombine(deletion.delete(partition, offsets.before(), changes), (errors, deleted) -> {
+                errors.add(deleted.error());
+                return errors;
+            });
         }
         return all;
     }

@@ -6,6 +6,7 @@ import akka.http.javadsl.model.StatusCodes;
 import barnabas.broker.BrokerService;
 import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders.Leader;
+import barnabas.events.ChangeEvents;
 import barnabas.events.Events;
 import barnabas.management.groups.GroupsResponder.Described;
 import barnabas.management.groups.GroupsResponder.Outcome;
@@ -19,6 +20,7 @@ import barnabas.model.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -101,8 +103,8 @@ final class GroupSeeks {
     CompletionStage<GroupViews.DeletedGroup> delete(HttpRequest request, String group) {
         return service.<Outcome>ask(coordinator(group), replyTo -> new GroupsResponder.DeleteGroup(group, replyTo))
                 .handle((outcome, late) -> {
+                    changes(request, outcome).ifPresent(changes -> changes.groupDeleted(group));
                     require(group, outcome);
-                    Visitor.changes(request, auditLog).groupDeleted(group);
                     return new GroupViews.DeletedGroup(group);
                 });
     }
@@ -224,10 +226,19 @@ final class GroupSeeks {
                                 ? new GroupsResponder.ResetShares(group, positions, replyTo)
                                 : new GroupsResponder.CommitOffsets(group, positions, replyTo))
                 .handle((outcome, late) -> {
+                    changes(request, outcome).ifPresent(changes -> changes.offsetsReset(group, offsets));
                     require(group, outcome);
-                    Visitor.changes(request, auditLog).offsetsReset(group, offsets);
                     return offsets;
                 });
+    }
+
+    /** Where a change is reported. Empty if the coordinator has refused it. The outcome is null if there was no answer. */
+    private Optional<ChangeEvents> changes(HttpRequest request, GroupsResponder.@Nullable Outcome outcome) {
+        ChangeEvents changes = Visitor.changes(request, auditLog);
+        if (outcome == null) {
+            return Optional.of(changes.withUnknownOutcome());
+        }
+        return outcome.error() == Errors.NONE ? Optional.of(changes) : Optional.empty();
     }
 
     private BrokerId coordinator(String group) {

@@ -7,6 +7,8 @@ import static akka.http.javadsl.server.Directives.mapResponse;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.MediaTypes;
+import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Route;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
@@ -77,9 +79,18 @@ public final class Guarded {
         Source<ByteString, ?> checked = stream.entity()
                 .getDataBytes()
                 .keepAlive(CHECK_STREAMS_EVERY, ByteString::emptyByteString)
-                .takeWhile(bytes -> isStillAllowed(request))
+                .takeWhile(bytes -> goesOn(request, stream))
                 .filterNot(ByteString::isEmpty);
         return stream.withEntity(HttpEntities.createChunked(stream.entity().getContentType(), checked));
+    }
+
+    /** A stream of events just ends. A download is broken off, because its file would look complete otherwise. */
+    private boolean goesOn(HttpRequest request, HttpResponse stream) {
+        boolean allowed = isStillAllowed(request);
+        if (!allowed && !stream.entity().getContentType().mediaType().equals(MediaTypes.TEXT_EVENT_STREAM)) {
+            throw new Refusal(StatusCodes.FORBIDDEN, "The user has lost the permission during a download.");
+        }
+        return allowed;
     }
 
     /** Reports only the refusal that ends a stream. What {@code observe} reports, it has reported at the beginning. */

@@ -14,7 +14,6 @@ import barnabas.management.http.Json;
 import barnabas.management.http.StreamSlots;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,9 +26,6 @@ final class Downloads {
 
     private static final ContentType JSON_LINES = ContentTypes.parse("application/jsonl");
     private static final int CHUNK_BYTES = 64 * 1024;
-
-    /** A connection is closed after a silent minute, and a search may find nothing for longer. JSON allows a space. */
-    private static final Duration SPACE_AFTER = Duration.ofSeconds(30);
 
     private final MessageReader reader;
     private final StreamSlots slots;
@@ -68,7 +64,6 @@ final class Downloads {
                 .filter(record -> RecordViews.matches(record, filter))
                 .map(record -> ByteString.fromArrayUnsafe(RecordJson.of(record)))
                 .batchWeighted(CHUNK_BYTES, line -> (long) line.size(), line -> line, ByteString::concat)
-                .async(MessageReader.BLOCKING_DISPATCHER, 1)
-                .keepAlive(SPACE_AFTER, () -> ByteString.fromString(" "));
+                .async(MessageReader.BLOCKING_DISPATCHER, 1);
     }
 }

@@ -122,6 +122,10 @@ final class MessageReader {
     private CompletionStage<Pair<Long, PartRecords>> readOn(
             TopicImage topic, int partition, long from, long untilNanos) {
         return messages.read(topic, Map.of(partition, from)).thenCompose(parts -> {
+            // Leaders find the topic by its name, which a new topic may have by now.
+            if (cluster.image().topic(topic.id()) == null) {
+                throw Refusal.unknownTopic(topic.name());
+            }
             for (Part part : parts) {
                 long next = PartRecords.next(part, from);
                 if (next > from || part.error() == Errors.CORRUPT_MESSAGE) {

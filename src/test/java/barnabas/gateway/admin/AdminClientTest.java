@@ -352,6 +352,13 @@ class AdminClientTest {
                 .hasCauseInstanceOf(InvalidConfigurationException.class);
     }
 
+    @Test
+    void aSingleBrokerDescribesTheReplicationFactorThatANewTopicGets() throws Exception {
+        Config described = describe(new ConfigResource(ConfigResource.Type.BROKER, "7"));
+
+        assertThat(described.get("default.replication.factor").value()).isEqualTo("1");
+    }
+
     private static KafkaFuture<Long> delete(TopicPartition partition, long before) {
         return admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(before)))
                 .lowWatermarks()

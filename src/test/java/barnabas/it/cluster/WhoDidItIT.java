@@ -90,6 +90,11 @@ class WhoDidItIT {
         post("anna", broker, topic + "/messages", "{\"value\":\"v\"}");
         post("anna", broker, "/api/groups/" + name + "/offsets", "{\"to\":\"start\",\"topics\":[\"" + name + "\"]}");
         post("anna", broker, topic + "/empty", "{\"dryRun\":true}");
+        for (String wrong : List.of("{\"topicId\":\"of another\"}", "{\"Before\":0}", "{\"partition\":null}")) {
+            assertThat(cluster.send("anna", broker, "POST", topic + "/empty", wrong)
+                            .body())
+                    .contains("Nothing was deleted");
+        }
         post("anna", broker, topic + "/empty", "{}");
         post("anna", broker, topic + "/partitions", "{\"partitions\":2}");
         String replicas = TestNode.json(cluster.send("anna", broker, "GET", topic, ""))
@@ -195,7 +200,7 @@ class WhoDidItIT {
         anna.createTopic(partition.topic(), 1, 3, Map.of());
         anna.fill(partition.topic(), 1, 20);
         try (Consumer<byte[], byte[]> alone = anna.consumer(Map.of("group.id", "alone"));
-                Admin streams = anna.admin()) {
+                Admin streams = anna.admin(Map.of("client.id", "app-1-admin"))) {
             for (long offset : List.of(5L, 6L, 7L, 3L)) {
                 alone.commitSync(Map.of(partition, new OffsetAndMetadata(offset)));
                 streams.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset)))

@@ -39,6 +39,7 @@ class RecordLossesTest {
                 "'' | retention.bytes=1024 | larger than 1 KiB",
                 "remote.storage.enable=true | remote.storage.enable=true retention.bytes=4096 | larger than 4 KiB",
                 "'' | cleanup.policy=compact | Compaction will delete",
+                "cleanup.policy=compact min.compaction.lag.ms=8 | cleanup.policy=compact | Compaction will delete",
                 "remote.storage.enable=true | remote.log.delete.on.disable=true | only in the store"
             })
     void aChangeThatDeletesRecordsSaysWhich(String before, String after, String sentence) {
