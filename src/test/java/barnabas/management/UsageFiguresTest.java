@@ -95,7 +95,7 @@ class UsageFiguresTest extends ManagementTestBase {
                 .containsExactly("3.0 KiB", "30 B/s", "60 B/s", "3,000", "2", "2");
         Document topic = page("/topics/orders");
         assertThat(topic.select(".figures dd").eachText()).containsExactly("3,000", "3.0 KiB", "30 B/s", "60 B/s");
-        assertThat(topic.select("#partitions tbody tr").last().text()).endsWith("2,000 2.0 KiB 20 B/s 40 B/s");
+        assertThat(topic.select("#partitions tbody tr").last().text()).endsWith("2.0 KiB 20 B/s 40 B/s 2,000");
         assertThat(topic.select(".notice")).isEmpty();
         assertThat(page("/").select("#brokers + .wide td:last-child").eachText())
                 .containsExactly("–", "41 % of 10 GiB", "41 % of 10 GiB");
