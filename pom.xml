@@ -469,6 +469,13 @@
       <version>${awaitility.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- A file system in memory, which can ignore case as that of macOS does. -->
+    <dependency>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <version>1.3.2</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For benchmarks of single operations, which are in the folder of the tests. See the profile jmh. -->
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
@@ -865,7 +872,7 @@
                   <arg value="${project.build.outputTimestamp}"/>
                 </java>
                 <!-- Jars record permissions, which would otherwise follow from the umask of the build. -->
-                <exec executable="chmod" failonerror="true">
+                <exec executable="chmod" osfamily="unix" failonerror="true">
                   <arg line="-R u=rwX,go=rX"/>
                   <arg value="${project.build.outputDirectory}"/>
                 </exec>
@@ -951,6 +958,20 @@
                     </copy>
                   </sequential>
                 </macrodef>
+                <macrodef name="javadoc-jar">
+                  <attribute name="name"/>
+                  <attribute name="package"/>
+                  <sequential>
+                    <delete dir="${project.build.directory}/javadoc/@{name}"/>
+                    <javadoc destdir="${project.build.directory}/javadoc/@{name}" packagenames="@{package}" sourcepath="${project.build.sourceDirectory}" classpathref="maven.compile.classpath" windowtitle="@{name} ${project.version}" encoding="UTF-8" locale="en" maxmemory="512m" failonerror="true">
+                      <arg line="-quiet -notimestamp -Xdoclint:all,-missing -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC"/>
+                    </javadoc>
+                    <jar destfile="${project.build.directory}/@{name}-${project.version}-javadoc.jar" basedir="${project.build.directory}/javadoc/@{name}" modificationtime="${project.build.outputTimestamp}"/>
+                  </sequential>
+                </macrodef>
+                <!-- The packages below these two are not part of the API. -->
+                <javadoc-jar name="barnabas-client" package="barnabas.client"/>
+                <javadoc-jar name="barnabas-testkit" package="barnabas.testkit"/>
                 <library name="barnabas-client" module="barnabas.client" content="barnabas/client/**,barnabas/records/**,barnabas/model/**,reference.conf"/>
                 <library name="barnabas-journal" module="barnabas.journal" content="barnabas/journal/**,barnabas/log/**"/>
                 <delete dir="${project.build.directory}/testkit"/>
@@ -996,7 +1017,7 @@
             <configuration>
               <skip>${class-archive.skip}</skip>
               <target>
-                <exec executable="${distribution}/bin/archive-classes" failonerror="false"/>
+                <exec executable="${distribution}/bin/archive-classes" osfamily="unix" failonerror="false"/>
               </target>
             </configuration>
           </execution>
@@ -1033,6 +1054,7 @@
             <configuration>
               <file>${project.build.directory}/barnabas-client-${project.version}.jar</file>
               <sources>${project.build.directory}/barnabas-client-${project.version}-sources.jar</sources>
+              <javadoc>${project.build.directory}/barnabas-client-${project.version}-javadoc.jar</javadoc>
               <pomFile>${project.build.directory}/barnabas-client-${project.version}.pom</pomFile>
             </configuration>
           </execution>
@@ -1057,6 +1079,7 @@
             <configuration>
               <file>${project.build.directory}/barnabas-testkit-${project.version}.jar</file>
               <sources>${project.build.directory}/barnabas-testkit-${project.version}-sources.jar</sources>
+              <javadoc>${project.build.directory}/barnabas-testkit-${project.version}-javadoc.jar</javadoc>
               <pomFile>${project.build.directory}/barnabas-testkit-${project.version}.pom</pomFile>
             </configuration>
           </execution>

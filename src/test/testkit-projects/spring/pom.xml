@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A Spring Boot application outside of this repository, with the example of docs/guides/testing.md. See OtherProjectIT. -->
+<!-- A project outside of this repository, in which TestKitStartIT compares the test kit with Spring's embedded Kafka. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -32,7 +32,6 @@
       <version>${barnabas.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Only for the comparison in TestKitStartIT. -->
     <dependency>
       <groupId>org.springframework.kafka</groupId>
       <artifactId>spring-kafka-test</artifactId>

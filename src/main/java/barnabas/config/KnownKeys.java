@@ -1,5 +1,8 @@
 package barnabas.config;
 
+import java.util.Optional;
+import java.util.Objects;
+import java.util.Collections;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
@@ -54,7 +57,7 @@ public final class KnownKeys {
         Set<String> known = keysBelow(section);
         for (Map.Entry<String, ConfigValue> entry : given.entrySet()) {
             if (!known.contains(entry.getKey()) && !section.equals(LISTENERS_PREFIX)) {
-                throw new ConfigException(unknown("barnabas." + section, entry, known));
+                throw new ConfigException(unknown(section, entry, known));
             }
             String inner = section + entry.getKey() + ".";
             if (entry.getValue() instanceof ConfigObject values
@@ -82,9 +85,40 @@ public final class KnownKeys {
     }
 
     private static String unknown(String section, Map.Entry<String, ConfigValue> entry, Collection<String> known) {
-        return "unknown setting '" + section + entry.getKey() + "' ("
-                + entry.getValue().origin().description() + "); did you mean '" + section
-                + nearest(entry.getKey(), known) + "'?";
+        String rest = restOfFirstName(entry.getValue());
+        String name = section + entry.getKey() + rest;
+        String advice = adviceForKafkasSetting(name)
+                .orElseGet(() -> "did you mean 'barnabas." + section + nearest(entry.getKey(), known) + rest + "'?");
+        return "unknown setting 'barnabas." + name + "' (" + entry.getValue().origin().description() + "); " + advice;
+    }
+
+    /** HOCON reads a name with dots as nested sections. This returns the name's further parts, each after a dot. */
+    private static String restOfFirstName(ConfigValue value) {
+        if (!(value instanceof ConfigObject section) || !section.toConfig().isResolved() || section.isEmpty()) {
+            return "";
+        }
+        String key = Collections.min(section.keySet());
+        return "." + key + restOfFirstName(Objects.requireNonNull(section.get(key)));
+    }
+
+    /** Empty if Apache Kafka does not have this setting either. */
+    private static Optional<String> adviceForKafkasSetting(String name) {
+        if (BrokerConfigs.takesEffectAtRunTime(name)) {
+            return Optional.of("the file cannot have this setting of Apache Kafka: set it on the running cluster with"
+                    + " `barnabas cluster config` or an admin client");
+        }
+        if (!FixedBrokerKeys.contains(name) && BrokerConfigs.key(name) == null) {
+            return Optional.empty();
+        }
+        if (name.endsWith(".min.isr")) {
+            return Optional.of("Barnabas does not need this setting of Apache Kafka, because a majority of the replicas"
+                    + " acknowledges each write, also a majority of one: remove it");
+        }
+        if (name.contains("listener") || name.startsWith("ssl.") || name.startsWith("sasl.")) {
+            return Optional.of("in place of this setting of Apache Kafka, Barnabas has the sections 'barnabas.kafka',"
+                    + " 'barnabas.kafka.listeners.NAME' and 'barnabas.security'");
+        }
+        return Optional.of("the file of Barnabas has no setting with this name of Apache Kafka: remove it");
     }
 
     /** The known name that needs the fewest changes of letters. */

@@ -11,21 +11,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventFolder {
     private final Path folder;
+    private final PersistenceIdFolders subfolders;
     private @Nullable FolderLock lock;
 
     EventFolder(Path dir) {
         this.folder = dir.resolve("events");
+        this.subfolders = new PersistenceIdFolders(folder);
     }
 
     /**
-     * The folder of a persistence id. Throws {@link barnabas.log.file.DataDirectoryException} if another plugin or
+     * The folders of the persistence ids. Throws {@link barnabas.log.file.DataDirectoryException} if another plugin or
      * process has locked {@code dir/events}.
      */
-    synchronized Path lockAndResolve(String persistenceId) throws IOException {
+    synchronized PersistenceIdFolders lockSubfolders() throws IOException {
         if (lock == null) {
             lock = FolderLock.acquire(folder);
         }
-        return folder.resolve(PersistenceIdFolder.name(persistenceId));
+        return subfolders;
     }
 
     synchronized void close() {

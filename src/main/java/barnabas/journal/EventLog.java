@@ -1,5 +1,7 @@
 package barnabas.journal;
 
+import barnabas.log.file.DurableFiles;
+import java.nio.file.Path;
 import akka.persistence.AtomicWrite;
 import akka.persistence.PersistentRepr;
 import barnabas.log.LogOptions;
@@ -43,6 +45,9 @@ final class EventLog {
     private final LongAdder bytesWritten;
     private @Nullable PartitionLog opened;
 
+    /** If not, the open log is empty, and its path is only for reading. */
+    private boolean hasFolder;
+
     EventLog(
             String persistenceId,
             EventFolder events,
@@ -65,7 +70,7 @@ final class EventLog {
      * @return for each write why it was rejected, or empty if it was not
      */
     Iterable<Optional<Exception>> write(List<AtomicWrite> writes) throws IOException {
-        PartitionLog log = open();
+        PartitionLog log = openForWriting();
         long expectedEnd = log.endOffset();
         long highest = expectedEnd;
         List<ByteBuffer> batches = new ArrayList<>(writes.size());
@@ -176,6 +181,9 @@ final class EventLog {
     /** Deletes events for good, even the last one. The highest sequence number remains. */
     void deleteTo(long sequenceNr) throws IOException {
         PartitionLog log = open();
+        if (!hasFolder) {
+            return;
+        }
         // The log start must not be beyond what a power failure leaves of the log.
         log.flush();
         log.advanceStart(Math.min(sequenceNr, log.endOffset()));
@@ -191,11 +199,23 @@ final class EventLog {
         }
     }
 
+    /** The first write creates the folder, so an actor that only recovers leaves none. */
+    private PartitionLog openForWriting() throws IOException {
+        PartitionLog log = open();
+        if (hasFolder) {
+            return log;
+        }
+        close();
+        events.lockSubfolders().forWriting(persistenceId);
+        return open();
+    }
+
     private PartitionLog open() throws IOException {
         if (opened == null) {
+            Path folder = events.lockSubfolders().forReading(persistenceId);
+            hasFolder = DurableFiles.exists(folder);
             // Nothing records how far this log was flushed, so all of it is checked.
-            opened = PartitionLog.open(
-                    events.lockAndResolve(persistenceId), options, LogStart.NEW, files, InstantSource.system());
+            opened = PartitionLog.open(folder, options, LogStart.NEW, files, InstantSource.system());
         }
         return opened;
     }

@@ -40,7 +40,12 @@ record JournalSettings(Path dir, boolean flushAcked, int segmentBytes, int openL
         return LogOptions.DEFAULT.withSegmentBytes(segmentBytes);
     }
 
+    /** Both plugins call this when they start, so it also refuses a system on which they cannot keep files safe. */
     static Path dir(Config section, String path) {
+        if (System.getProperty("os.name", "").startsWith("Windows")) {
+            throw new IllegalStateException(
+                    path + " cannot flush folders on Windows: use WSL, the Windows Subsystem for Linux");
+        }
         String dir = section.getString("dir");
         if (dir.isBlank()) {
             throw new ConfigException.BadValue(section.origin(), path + ".dir", "is not set: enter a directory");

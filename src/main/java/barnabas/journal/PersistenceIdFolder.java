@@ -32,7 +32,17 @@ final class PersistenceIdFolder {
                 HEX.toHexDigits(name.append('%'), b);
             }
         }
-        return name.length() <= NAME_MAX ? name.toString() : name.substring(0, CUT) + "." + sha256(bytes);
+        return name.length() <= NAME_MAX ? name.toString() : withHash(name.toString(), persistenceId);
+    }
+
+    /** A second name for the id. No other id has it, even on a file system that ignores case. */
+    static String hashedName(String persistenceId) {
+        return withHash(name(persistenceId), persistenceId);
+    }
+
+    private static String withHash(String name, String persistenceId) {
+        return name.substring(0, Math.min(name.length(), CUT)) + "."
+                + sha256(persistenceId.getBytes(StandardCharsets.UTF_8));
     }
 
     private static boolean isPlain(byte b) {

@@ -37,11 +37,11 @@ final class SnapshotFiles {
 
     private record Found(Path file, SnapshotMetadata metadata) {}
 
-    private final Path dir;
+    private final PersistenceIdFolders folders;
     private final Serialization serialization;
 
     SnapshotFiles(Path dir, Serialization serialization) {
-        this.dir = dir;
+        this.folders = new PersistenceIdFolders(dir);
         this.serialization = serialization;
     }
 
@@ -51,8 +51,7 @@ final class SnapshotFiles {
         SerializedObject extra = metadata.metadata().isEmpty()
                 ? null
                 : SerializedObject.of(serialization, metadata.metadata().get()).get();
-        Path folder = folder(metadata.persistenceId());
-        DurableFiles.createFolders(folder);
+        Path folder = folders.forWriting(metadata.persistenceId());
         Path file = folder.resolve(metadata.sequenceNr() + "-" + metadata.timestamp() + ".snapshot");
         DurableFiles.replace(file, encode(body, extra));
         delete(
@@ -77,12 +76,12 @@ final class SnapshotFiles {
             Files.deleteIfExists(found.file());
         }
         if (!toDelete.isEmpty()) {
-            DurableFiles.syncFolder(folder(persistenceId));
+            DurableFiles.syncFolder(folders.forReading(persistenceId));
         }
     }
 
     private List<Found> find(String persistenceId, Predicate<SnapshotMetadata> which) throws IOException {
-        Path folder = folder(persistenceId);
+        Path folder = folders.forReading(persistenceId);
         if (!DurableFiles.exists(folder)) {
             return List.of();
         }
@@ -133,9 +132,5 @@ final class SnapshotFiles {
                     new SnapshotMetadata(metadata.persistenceId(), metadata.sequenceNr(), metadata.timestamp(), extra);
         }
         return SelectedSnapshot.create(metadata, snapshot);
-    }
-
-    private Path folder(String persistenceId) {
-        return dir.resolve(PersistenceIdFolder.name(persistenceId));
     }
 }

@@ -27,10 +27,6 @@ record AdminRequests(int port) {
     private static final short METADATA_VERSION = 8;
     private static final short CREATE_TOPICS = 19;
     private static final short CREATE_TOPICS_VERSION = 4;
-    private static final short UNKNOWN_TOPIC_OR_PARTITION = 3;
-    private static final short REQUEST_TIMED_OUT = 7;
-    private static final short INVALID_TOPIC_EXCEPTION = 17;
-    private static final short NOT_CONTROLLER = 41;
     private static final int RESPONSE_BYTES_MAX = 16 << 20;
     private static final Duration RESPONSE_MAX = Duration.ofSeconds(30);
 
@@ -64,10 +60,13 @@ record AdminRequests(int port) {
         short error = response.getShort();
         readString(response); // name
         response.get(); // is_internal
+        if (TopicError.TOPIC_AUTHORIZATION_FAILED.is(error)) {
+            throw TopicError.refusal("describe the topic '" + topics.get(0) + "'", error, "");
+        }
         return new Metadata(
                 brokers,
                 readLeaders(response),
-                error == UNKNOWN_TOPIC_OR_PARTITION || error == INVALID_TOPIC_EXCEPTION);
+                TopicError.UNKNOWN_TOPIC_OR_PARTITION.is(error) || TopicError.INVALID_TOPIC_EXCEPTION.is(error));
     }
 
     private static List<Integer> readLeaders(ByteBuffer response) {
@@ -106,11 +105,7 @@ record AdminRequests(int port) {
         readString(response); // name
         short error = response.getShort();
         if (error != 0) {
-            String message = "The broker did not create the topic '" + name + "' (error code " + error + "): "
-                    + readString(response);
-            throw error == REQUEST_TIMED_OUT || error == NOT_CONTROLLER
-                    ? new IllegalStateException(message)
-                    : new IllegalArgumentException(message);
+            throw TopicError.refusal("create the topic '" + name + "'", error, readString(response));
         }
     }
 

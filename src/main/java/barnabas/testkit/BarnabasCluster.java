@@ -33,14 +33,13 @@ public final class BarnabasCluster implements AutoCloseable {
     private static final int NO_SUCH_PARTITION = 0;
     private static final Duration AGREEMENT_MAX = Duration.ofSeconds(60);
 
-    /** With a broker's defaults, the first group or transaction would wait for seconds. */
-    private static final List<String> FASTER_SETTINGS =
-            List.of("groups.initial-delay = 0s", "transactions.partitions = 4");
-
     private final ClusterFolder folder;
     private final Network network = new Network();
     private final List<Broker> brokers = new CopyOnWriteArrayList<>();
     private volatile boolean isClosed;
+
+    /** Only {@link Broker#isolate} needs proxies. Without the addresses for them, the brokers connect directly. */
+    private volatile boolean hasProxies;
 
     private BarnabasCluster(ClusterFolder folder) {
         this.folder = folder;
@@ -50,8 +49,9 @@ public final class BarnabasCluster implements AutoCloseable {
      * Starts a cluster, and waits until all of its brokers serve clients.
      *
      * @param brokers from 1 to 5. With 3, the cluster survives a fault of one
-     * @param settings for all brokers, one in each string and without the prefix {@code barnabas.}, such as {@code
-     *     "topics.auto-create = false"}. They must not change the kit's hosts and ports, or add TLS or SASL to them
+     * @param settings for all brokers, with the names of Barnabas or of Kafka, such as {@code "topics.auto-create =
+     *     false"}. A string can have several, separated by commas or line breaks. They must not change the kit's hosts
+     *     and ports, or add TLS or SASL to them: add a listener for that
      * @throws IllegalStateException if a broker cannot start, with the broker's own message
      */
     public static BarnabasCluster start(int brokers, String... settings) {
@@ -59,7 +59,7 @@ public final class BarnabasCluster implements AutoCloseable {
             throw new IllegalArgumentException("A cluster has 1 to " + BROKERS_MAX + " brokers, not " + brokers + ".");
         }
         if (System.getProperty("os.name", "").startsWith("Windows")) {
-            throw new IllegalStateException("Barnabas does not run on Windows. Run the tests on Linux.");
+            throw new IllegalStateException("Barnabas does not run on Windows: use WSL, the Windows Subsystem for Linux.");
         }
         Distribution distribution = Distribution.find();
         BarnabasCluster cluster = new BarnabasCluster(new ClusterFolder());
@@ -79,12 +79,15 @@ public final class BarnabasCluster implements AutoCloseable {
             brokers.add(new Broker(id, distribution.brokerIn(folder.createForBroker(id)), this));
         }
         LocalBroker.formCluster(processes(brokers));
+        hasProxies = count > 1 && Network.missingAddresses(count).isEmpty();
         for (Broker broker : brokers) {
             LocalBroker process = broker.process();
-            if (count > 1) {
+            if (hasProxies) {
                 network.addProxiesFor(process, broker.id(), count);
             }
-            FASTER_SETTINGS.forEach(process::set);
+            // With a broker's defaults, the first group or transaction would wait for seconds.
+            process.setDefault("groups.initial-delay = 0s", "group.initial.rebalance.delay.ms");
+            process.setDefault("transactions.partitions = 4", "transaction.state.log.num.partitions");
             settings.forEach(process::set);
         }
     }
@@ -99,7 +102,8 @@ public final class BarnabasCluster implements AutoCloseable {
                 throw new IllegalStateException(
                         "The test kit cannot talk to " + broker + " at "
                                 + broker.process().bootstrap()
-                                + ". Settings must not change this address, or add TLS or SASL to it. The logs are in "
+                                + ". Settings must not change this address, or add TLS or SASL to it: add a listener with"
+                                + " kafka.listeners.NAME instead. The logs are in "
                                 + keepLogs(),
                         refused);
             }
@@ -193,6 +197,17 @@ public final class BarnabasCluster implements AutoCloseable {
 
     Network network() {
         return network;
+    }
+
+    /** Throws an exception that says what to do if no broker of this cluster can be isolated. */
+    void requireProxies() {
+        if (brokers.size() == 1) {
+            throw new IllegalStateException("A single broker has no others to be cut off from. Use pause() or kill().");
+        }
+        if (!hasProxies) {
+            throw new IllegalStateException("isolate() needs a loopback address for each broker. "
+                    + Network.howToAddAddresses(brokers.size()) + "kill(), pause() and restart() work without them.");
+        }
     }
 
     boolean isOpen() {

@@ -98,12 +98,11 @@ public final class Broker {
      * Cuts the broker off from the other brokers until {@link #reconnect}, also through a restart. Clients still reach
      * it, but it cannot replicate their records.
      *
-     * @throws IllegalStateException if the cluster has only one broker
+     * @throws IllegalStateException if the cluster has only one broker, or if this machine lacks the loopback addresses
+     *     from 127.0.0.2 on, as macOS does by default. The message has the command that adds them
      */
     public void isolate() {
-        if (cluster.brokers().size() == 1) {
-            throw new IllegalStateException("A single broker has no others to be cut off from. Use pause() or kill().");
-        }
+        cluster.requireProxies();
         isIsolated = true;
         cluster.brokers().stream().filter(other -> other.id != id).forEach(other -> cluster.network()
                 .holdBoth(id, other.id, Channel.CLUSTER, Channel.LINK));

@@ -1,6 +1,5 @@
 package barnabas.testkit;
 
-import barnabas.testkit.process.Folders;
 import barnabas.testkit.process.LocalBroker;
 import barnabas.testkit.process.Waiting;
 import java.io.IOException;
@@ -9,13 +8,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,9 +64,7 @@ final class Distribution {
     private static Distribution unpackInto(Path cache) {
         try {
             Distribution distribution = new Distribution(cache.resolve(folderName()));
-            if (!Files.isDirectory(distribution.folder)) {
-                distribution.unpack(Files.createDirectories(cache));
-            }
+            new UnpackedFolder(distribution.folder, () -> resource(ZIP)).complete();
             distribution.archiveClasses();
             return distribution;
         } catch (IOException e) {
@@ -96,26 +89,6 @@ final class Distribution {
             throw new IllegalStateException("The class path lacks " + name + " of the jar barnabas-testkit.");
         }
         return content;
-    }
-
-    /** The folder gets its name when it is complete. If several JVMs unpack at once, all use the first one's. */
-    private void unpack(Path cache) throws IOException {
-        Path partial = Files.createTempDirectory(cache, "partial-");
-        try (ZipInputStream zip = new ZipInputStream(resource(ZIP))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path file = partial.resolve(entry.getName());
-                Files.createDirectories(Objects.requireNonNull(file.getParent()));
-                Files.copy(zip, file);
-                file.toFile().setExecutable(entry.getName().startsWith("bin/"));
-            }
-            Files.move(partial, folder, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            if (!Files.isDirectory(folder)) {
-                throw e;
-            }
-        } finally {
-            Folders.delete(partial);
-        }
     }
 
     /** The script ends at once if the archive is up to date. If it fails, brokers only start more slowly. */

@@ -139,8 +139,7 @@ final class PublishedRows {
                         line(
                                         "failover-tuned",
                                         "one of three brokers is killed, with short sessions in Apache Kafka",
-                                        LONGEST_WAIT)
-                                .inReadme(),
+                                        LONGEST_WAIT),
                         line("vanished-consumer", "the machine of a broker is gone, Java's consumer", LONGEST_WAIT)
                                 .inReadme(),
                         line(

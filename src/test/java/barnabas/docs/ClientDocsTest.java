@@ -30,6 +30,15 @@ class ClientDocsTest {
     }
 
     @Test
+    void theExampleOfTheReadmeIsPartOfACompiledOne() throws Exception {
+        List<String> compiled = blocks(COMPILED, Path.of("src/test/java/barnabas/docs/ClientExamples.java"));
+
+        assertThat(blocks(SHOWN, Path.of("README.md")))
+                .singleElement()
+                .satisfies(shown -> assertThat(compiled).anyMatch(example -> example.contains(shown)));
+    }
+
+    @Test
     void everySourceAndSinkIsDocumented() throws Exception {
         String docs = Files.readString(Path.of("docs/guides/client.md"));
         for (String type : List.of("Consumer", "Producer", "Transactional")) {
@@ -56,7 +65,10 @@ class ClientDocsTest {
                 .findFirst()
                 .orElseThrow();
 
+        assertThat(Path.of("README.md")).content().contains(version.strip());
         assertThat(Path.of("docs/guides/client.md")).content().contains(version.strip());
-        assertThat(Path.of("docs/guides/testing.md")).content().contains(version.strip());
+        assertThat(Path.of("docs/guides/testing.md"))
+                .content()
+                .contains(version.strip(), "barnabas-testkit:" + version.strip().replaceAll("<.*?>", ""));
     }
 }

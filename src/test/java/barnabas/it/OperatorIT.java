@@ -131,12 +131,12 @@ class OperatorIT {
         try (Producer<byte[], byte[]> producer = clients.producer(Map.of())) {
             IntStream.range(0, 60).forEach(i -> producer.send(new ProducerRecord<>("many", new byte[] {'x'})));
         }
-        Matcher onward =
-                Pattern.compile("href=\"([^\"]*)\">go on there").matcher(broker.get("/topics/many/messages?filter=x"));
-        assertThat(onward.find()).isTrue();
-        assertThat(broker.get(onward.group(1).replace("&amp;", "&")))
+        Matcher older =
+                Pattern.compile("id=\"older\" href=\"([^\"]*)\"").matcher(broker.get("/topics/many/messages?filter=x"));
+        assertThat(older.find()).isTrue();
+        assertThat(broker.get(older.group(1).replace("&amp;", "&")))
                 .contains("10 records were searched")
-                .doesNotContain("go on there");
+                .doesNotContain("id=\"older\"");
     }
 
     @Test

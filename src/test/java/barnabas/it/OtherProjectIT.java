@@ -1,5 +1,8 @@
 package barnabas.it;
 
+import barnabas.it.disk.Programs;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.jar.JarFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -19,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Applications outside of this repository use the client, the journal and the test kit. */
 @Tag("system")
 class OtherProjectIT {
+    private static final String SMALL_HEAP = "-DargLine=-Xmx256m";
+
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create();
 
@@ -76,15 +81,36 @@ class OtherProjectIT {
     @ParameterizedTest
     @ValueSource(strings = {"3.9.2", "4.4.0"})
     void theTestKitWorksBesideTheApplicationsKafkaClients(String kafka) throws Exception {
-        Path project = projects.copy("testkit-projects/plain");
-        assertThat(projects.maven(project, "test", "-Dkafka.version=" + kafka, "-DforkCount=3"))
-                .contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
+        Path project = GuideProject.PLAIN.writeInto(projects.copy("testkit-projects/plain"));
+        assertThat(projects.maven(project, "test", "-Dkafka.version=" + kafka, "-DforkCount=3", SMALL_HEAP))
+                .contains("Tests run: 5, Failures: 0, Errors: 0, Skipped: 0");
     }
 
     @Test
-    void theTestKitWorksInATestOfSpringBoot() throws Exception {
-        assertThat(projects.maven(projects.copy("testkit-projects/spring"), "test"))
+    void theTestKitWorksInATestOfSpringBoot(@TempDir Path project) throws Exception {
+        assertThat(projects.maven(GuideProject.SPRING.writeInto(project), "test", SMALL_HEAP))
                 .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
+    @Test
+    void theTestKitWorksWithGradle(@TempDir Path project) throws Exception {
+        Programs.assumeInstalled("gradle");
+
+        projects.gradle(GuideProject.PLAIN.writeInto(project), "test");
+
+        for (String test : List.of("OrdersTest", "FailoverTest", "LoginTest")) {
+            assertThat(project.resolve("build/test-results/test/TEST-shop." + test + ".xml"))
+                    .content()
+                    .contains("tests=\"1\" skipped=\"0\" failures=\"0\" errors=\"0\"");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"barnabas-client, barnabas/client/Consumer.html", "barnabas-testkit, barnabas/testkit/Broker.html"})
+    void theJavadocIsInstalledBesideTheLibrary(String artifact, String page) throws Exception {
+        try (JarFile javadoc = new JarFile(projects.installed(artifact, "-javadoc.jar").toFile())) {
+            assertThat(javadoc.getEntry(page)).isNotNull();
+        }
     }
 
     /** Compiles the sources that use this artifact, and returns the class path of the application. */

@@ -62,6 +62,16 @@ public final class OtherProjects {
         return run(command);
     }
 
+    /** Runs Gradle without a daemon, which would outlive the test. */
+    public void gradle(Path project, String task) throws Exception {
+        run("gradle", "--no-daemon", "--project-dir", project.toString(), "-Dmaven.repo.local=" + repository(), task);
+    }
+
+    /** A file of Barnabas in the Maven repository. Its name has this ending after the version. */
+    public Path installed(String artifact, String ending) {
+        return repository().resolve(Path.of("barnabas", artifact, version, artifact + "-" + version + ending));
+    }
+
     private List<String> mavenCommand(Path project, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 "mvn",

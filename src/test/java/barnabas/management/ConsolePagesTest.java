@@ -188,7 +188,7 @@ class ConsolePagesTest extends ManagementTestBase {
 
         assertThat(page("/groups").select("tbody tr").eachText()).containsExactly("kitchen – – ✓ Stable 1 classic");
         Document page = page("/groups/kitchen");
-        assertThat(page.select("#lag + .wide tbody tr").text()).startsWith("orders-0 7");
+        assertThat(page.select("#lag + .wide tbody tr").text()).isEqualTo("orders-0 5 1 min 31 s 7 12");
         assertThat(page.select("#members + .wide tbody tr").text()).contains("m-1 cook", "orders-0");
         assertThat(page.select(".notice").text()).contains("a member joined (m-1). It took 12 ms.");
         assertThat(page.select("script:not([src])")).isEmpty();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>HOCON keeps only the later of two settings if the name of one begins with the whole name of the other. Therefore
  * {@code max.connections} and {@code max.connections.per.ip} are {@link #UNUSABLE}, and
- * {@code log.flush.interval.messages}, which would replace our {@code log.flush}, is missing.
+ * {@code log.flush.interval.messages}, which would replace our {@code log.flush}, is refused.
  */
 public final class KafkaNames {
     public static final List<KafkaName> ALL =
@@ -30,6 +30,8 @@ public final class KafkaNames {
 
     private static final String SECTION = "barnabas";
 
+    private static final String FLUSH_INTERVAL = "log.flush.interval.messages";
+
     private KafkaNames() {}
 
     /** Replaces Kafka's names in a configuration file by ours. */
@@ -40,6 +42,10 @@ public final class KafkaNames {
                 throw new ConfigException("'" + SECTION + "." + name.kafka() + "' cannot be used: write '" + SECTION
                         + "." + name.own() + "'");
             }
+        }
+        if (value(given.root(), FLUSH_INTERVAL) != null) {
+            throw new ConfigException("'" + SECTION + "." + FLUSH_INTERVAL + "' cannot be used: '" + SECTION
+                    + ".log.flush' says whether records are flushed before they are acknowledged");
         }
         for (KafkaName name : ALL) {
             ConfigValue value = value(given.root(), name.kafka());

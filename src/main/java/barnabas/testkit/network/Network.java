@@ -1,5 +1,8 @@
 package barnabas.testkit.network;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import barnabas.testkit.process.FreePorts;
 import barnabas.testkit.process.LocalBroker;
 import java.io.IOException;
@@ -51,9 +54,11 @@ public final class Network implements AutoCloseable {
         return "127.0.0." + (1 + dialer);
     }
 
-    /** Makes all other brokers of a cluster reach this one through proxies. Call this BEFORE it is launched. */
+    /**
+     * Makes all other brokers of a cluster reach this one through proxies. Call this BEFORE it is launched, and only if
+     * no {@link #missingAddresses address is missing}.
+     */
     public void addProxiesFor(LocalBroker broker, int id, int brokers) {
-        requireAddress(addressFor(id));
         List<Integer> taken = FreePorts.take(2);
         ports.addAll(taken);
         broker.set("cluster { host = " + HOST + ", port = " + taken.get(0) + " }");
@@ -68,12 +73,34 @@ public final class Network implements AutoCloseable {
         }
     }
 
-    /** Linux has all of 127.0.0.0/8. Other systems have only 127.0.0.1, unless somebody adds more. */
-    private static void requireAddress(String address) {
+    /**
+     * The addresses that the proxies of so many brokers need, and that this machine lacks. Linux has all of 127.0.0.0/8.
+     * Other systems have only 127.0.0.1, unless somebody adds more.
+     */
+    public static List<String> missingAddresses(int brokers) {
+        return addresses(brokers).filter(address -> !canBind(address)).toList();
+    }
+
+    /** Sentences for a user whose machine lacks addresses. */
+    public static String howToAddAddresses(int brokers) {
+        return """
+                These commands add the addresses until the machine restarts:
+                  macOS: for address in %s; do sudo ifconfig lo0 alias $address up; done
+                  Linux: sudo ip address add 127.0.0.2/8 dev lo
+                """
+                .formatted(addresses(brokers).collect(Collectors.joining(" ")));
+    }
+
+    private static Stream<String> addresses(int brokers) {
+        return IntStream.rangeClosed(1, brokers).mapToObj(Network::addressFor);
+    }
+
+    private static boolean canBind(String address) {
         try (Socket probe = new Socket()) {
             probe.bind(new InetSocketAddress(address, 0));
+            return true;
         } catch (IOException missing) {
-            throw new UncheckedIOException("Several brokers need the loopback address " + address + ".", missing);
+            return false;
         }
     }
 

@@ -4,7 +4,6 @@ import barnabas.testkit.process.LocalBroker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -29,6 +28,7 @@ final class Proxy implements AutoCloseable {
 
     private final InetSocketAddress here;
     private final InetSocketAddress target;
+    private final ListenerProbe probe;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private @Nullable ServerSocket listener;
     private @Nullable Thread accepting;
@@ -39,24 +39,15 @@ final class Proxy implements AutoCloseable {
         this.way = way;
         this.here = here;
         this.target = LocalBroker.address(target);
+        this.probe = new ListenerProbe(this.target, System.getProperty("os.name", "").equals("Linux"));
     }
 
     Way way() {
         return way;
     }
 
-    /**
-     * The broker does not notice this question. With SO_REUSEADDR, Linux refuses a port only if another socket listens
-     * there. So this socket, which never listens, does not hinder a broker that starts meanwhile.
-     */
     boolean brokerListens() throws IOException {
-        try (Socket probe = new Socket()) {
-            probe.setReuseAddress(true);
-            probe.bind(target);
-            return false;
-        } catch (BindException inUse) {
-            return true;
-        }
+        return probe.isListening();
     }
 
     synchronized boolean isRefusing() {

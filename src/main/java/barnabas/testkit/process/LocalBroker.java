@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -32,7 +31,7 @@ public abstract class LocalBroker implements AutoCloseable {
 
     private final Path folder;
     private final List<Integer> ports = FreePorts.take(4);
-    private final List<String> settings = new ArrayList<>();
+    private final BrokerConfigFile config = new BrokerConfigFile();
 
     /** A broker that is killed leaves unpacked native libraries in its temporary folder. */
     private String properties = " -Djava.io.tmpdir=.";
@@ -50,7 +49,7 @@ public abstract class LocalBroker implements AutoCloseable {
         set("cluster.port = " + clusterPort());
         set("replication.port = " + replicationPort());
         // Kafka's default is 50. They would take longer to start than most tests take.
-        set("groups.offsets-partitions = 4");
+        setDefault("groups.offsets-partitions = 4", "offsets.topic.num.partitions");
     }
 
     /** {@code bin/barnabas} without arguments, in an environment with {@code BARNABAS_HEAP_OPTS}. */
@@ -84,9 +83,14 @@ public abstract class LocalBroker implements AutoCloseable {
         return shared;
     }
 
-    /** Adds a setting below {@code barnabas}. It applies from the next start on, and overrides earlier ones. */
-    public final void set(String setting) {
-        settings.add("barnabas." + setting);
+    /** Adds settings below {@code barnabas}. They apply from the next start on, and override earlier ones. */
+    public final void set(String settings) {
+        config.add(settings);
+    }
+
+    /** Adds a setting that gives way to one from {@link #set}, also if that one has Kafka's name. */
+    public final void setDefault(String setting, String kafkaName) {
+        config.addDefault(setting, kafkaName);
     }
 
     /** Adds a system property from the next start on. Its value has no spaces; a path may be relative to the folder. */
@@ -97,8 +101,8 @@ public abstract class LocalBroker implements AutoCloseable {
     /** Starts the process and returns at once, before the broker serves. */
     public final void launch() {
         try {
-            Path config = Files.write(folder.resolve("node.conf"), settings);
-            run("start", "--config", config.toString());
+            Path file = Files.write(folder.resolve("node.conf"), config.lines());
+            run("start", "--config", file.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

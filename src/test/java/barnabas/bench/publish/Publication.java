@@ -131,7 +131,7 @@ public final class Publication {
         return readme.substring(0, begin + README_BEGIN.length()) + table() + readme.substring(end);
     }
 
-    /** The chosen rows, and the figure in which Barnabas does worst. */
+    /** The chosen rows, from the largest gain on. The last row is the figure in which Barnabas does worst. */
     private String table() {
         Result worst = lines().flatMap(this::results)
                 .min(Comparator.comparingDouble(Result::lead))
@@ -142,6 +142,7 @@ public final class Publication {
                         || (line.isInReadme()
                                 && result.figure() == line.figures().get(0)))
                 .forEach(shown::add));
+        shown.sort(Comparator.comparingDouble(Result::lead).reversed());
         StringBuilder text = new StringBuilder("\n")
                 .append(Cells.line("", "flushing", "Barnabas", kafka))
                 .append(Cells.line("---", "---", "---", "---"));

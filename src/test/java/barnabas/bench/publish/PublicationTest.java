@@ -101,6 +101,14 @@ class PublicationTest {
     }
 
     @Test
+    void theReadmeBeginsWithAGainEvenIfThePageBeginsWithTheWorstResult() {
+        Subject slowFirst = new Subject("Producing", "", List.of(SLOW.limitedBy("The disk limits it."), FAST));
+
+        assertThat(new Publication("Apache Kafka 9", List.of(slowFirst), trials).withTable(README))
+                .containsSubsequence("| one broker: throughput", "(our worst result)");
+    }
+
+    @Test
     void aMixtureOfBuildsOrMachinesIsRefused() {
         measure("slow", "b2", new Origin(ORIGIN.commit(), "another one", ORIGIN.options()), KAFKA, 80);
 

@@ -1,5 +1,7 @@
 package barnabas.server.config;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -99,6 +101,24 @@ class NodeConfigTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("unknown setting 'barnabas.kafka.prot'")
                 .hasMessageContaining("did you mean 'barnabas.kafka.port'?");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    transaction.state.log.min.isr | a majority of the replicas acknowledges
+                    min.insync.replicas           | `barnabas cluster config`
+                    advertised.listeners          | barnabas.kafka.listeners.NAME
+                    controlled.shutdown.enable    | remove it
+                    log.flush.interval.messages   | barnabas.log.flush' says
+                    topic.auto-create             | did you mean 'barnabas.topics.auto-create'?
+                    """)
+    void aSettingThatCannotBeUsedIsNamedWholeWithWhatToDo(String name, String advice) {
+        assertThatThrownBy(() -> of("barnabas." + name + " = 1"))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("'barnabas." + name + "'", advice);
     }
 
     @Test
