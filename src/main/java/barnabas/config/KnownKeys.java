@@ -1,15 +1,15 @@
 package barnabas.config;
 
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Collections;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds unknown settings below {@code barnabas} in a user's configuration, and the names that were probably meant. */
@@ -89,7 +89,8 @@ public final class KnownKeys {
         String name = section + entry.getKey() + rest;
         String advice = adviceForKafkasSetting(name)
                 .orElseGet(() -> "did you mean 'barnabas." + section + nearest(entry.getKey(), known) + rest + "'?");
-        return "unknown setting 'barnabas." + name + "' (" + entry.getValue().origin().description() + "); " + advice;
+        return "unknown setting 'barnabas." + name + "' ("
+                + entry.getValue().origin().description() + "); " + advice;
     }
 
     /** HOCON reads a name with dots as nested sections. This returns the name's further parts, each after a dot. */

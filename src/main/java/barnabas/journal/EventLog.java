@@ -1,7 +1,5 @@
 package barnabas.journal;
 
-import barnabas.log.file.DurableFiles;
-import java.nio.file.Path;
 import akka.persistence.AtomicWrite;
 import akka.persistence.PersistentRepr;
 import barnabas.log.LogOptions;
@@ -9,6 +7,7 @@ import barnabas.log.LogStart;
 import barnabas.log.PartitionLog;
 import barnabas.log.ReadResult;
 import barnabas.log.SegmentFiles;
+import barnabas.log.file.DurableFiles;
 import barnabas.log.file.StorageException;
 import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;
@@ -16,6 +15,7 @@ import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,6 +47,9 @@ final class EventLog {
 
     /** If not, the open log is empty, and its path is only for reading. */
     private boolean hasFolder;
+
+    /** Like a failed log, this refuses writes until the next recovery. They would follow one that was lost. */
+    private boolean hasFailedToCreateFolder;
 
     EventLog(
             String persistenceId,
@@ -127,6 +130,7 @@ final class EventLog {
      * lost.
      */
     long highestSequenceNr() throws IOException {
+        hasFailedToCreateFolder = false;
         PartitionLog log = opened;
         if (log != null && log.hasFailed()) {
             opened = null;
@@ -201,13 +205,21 @@ final class EventLog {
 
     /** The first write creates the folder, so an actor that only recovers leaves none. */
     private PartitionLog openForWriting() throws IOException {
+        if (hasFailedToCreateFolder) {
+            throw new StorageException("persistenceId=" + persistenceId + " has lost an earlier write", null);
+        }
         PartitionLog log = open();
         if (hasFolder) {
             return log;
         }
-        close();
-        events.lockSubfolders().forWriting(persistenceId);
-        return open();
+        try {
+            close();
+            events.lockSubfolders().forWriting(persistenceId);
+            return open();
+        } catch (IOException | RuntimeException failure) {
+            hasFailedToCreateFolder = true;
+            throw failure;
+        }
     }
 
     private PartitionLog open() throws IOException {

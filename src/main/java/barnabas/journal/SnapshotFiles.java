@@ -37,10 +37,12 @@ final class SnapshotFiles {
 
     private record Found(Path file, SnapshotMetadata metadata) {}
 
+    private final Path dir;
     private final PersistenceIdFolders folders;
     private final Serialization serialization;
 
     SnapshotFiles(Path dir, Serialization serialization) {
+        this.dir = dir;
         this.folders = new PersistenceIdFolders(dir);
         this.serialization = serialization;
     }
@@ -52,6 +54,10 @@ final class SnapshotFiles {
                 ? null
                 : SerializedObject.of(serialization, metadata.metadata().get()).get();
         Path folder = folders.forWriting(metadata.persistenceId());
+        if (find(metadata.persistenceId(), any -> true).isEmpty()) {
+            // An earlier attempt may have created the folder, and failed before it had flushed the folder's entry.
+            DurableFiles.syncFolder(dir);
+        }
         Path file = folder.resolve(metadata.sequenceNr() + "-" + metadata.timestamp() + ".snapshot");
         DurableFiles.replace(file, encode(body, extra));
         delete(

@@ -59,7 +59,8 @@ public final class BarnabasCluster implements AutoCloseable {
             throw new IllegalArgumentException("A cluster has 1 to " + BROKERS_MAX + " brokers, not " + brokers + ".");
         }
         if (System.getProperty("os.name", "").startsWith("Windows")) {
-            throw new IllegalStateException("Barnabas does not run on Windows: use WSL, the Windows Subsystem for Linux.");
+            throw new IllegalStateException(
+                    "Barnabas does not run on Windows: use WSL, the Windows Subsystem for Linux.");
         }
         Distribution distribution = Distribution.find();
         BarnabasCluster cluster = new BarnabasCluster(new ClusterFolder());

@@ -46,7 +46,8 @@ enum TopicError {
                 .findFirst()
                 .orElse("error code " + error);
         boolean isDenied = TOPIC_AUTHORIZATION_FAILED.is(error) || CLUSTER_AUTHORIZATION_FAILED.is(error);
-        String message = "The broker did not " + action + " (" + name + "). " + (isDenied ? ALLOW_THE_KIT : brokersMessage);
+        String message =
+                "The broker did not " + action + " (" + name + "). " + (isDenied ? ALLOW_THE_KIT : brokersMessage);
         return REQUEST_TIMED_OUT.is(error) || NOT_CONTROLLER.is(error)
                 ? new IllegalStateException(message.strip())
                 : new IllegalArgumentException(message.strip());

@@ -137,9 +137,9 @@ final class PublishedRows {
                         line("failover", "one of three brokers is killed", LONGEST_WAIT)
                                 .inReadme(),
                         line(
-                                        "failover-tuned",
-                                        "one of three brokers is killed, with short sessions in Apache Kafka",
-                                        LONGEST_WAIT),
+                                "failover-tuned",
+                                "one of three brokers is killed, with short sessions in Apache Kafka",
+                                LONGEST_WAIT),
                         line("vanished-consumer", "the machine of a broker is gone, Java's consumer", LONGEST_WAIT)
                                 .inReadme(),
                         line(

@@ -99,7 +99,8 @@ class LaptopIT {
                 Broker paused = cluster.leader("orders", 0);
                 killed.restart();
                 paused.pause();
-                System.out.println("another broker leads: " + (cluster.leader("orders", 0).id() != paused.id()));
+                System.out.println(
+                        "another broker leads: " + (cluster.leader("orders", 0).id() != paused.id()));
                 paused.resume();
                 try {
                     paused.isolate();

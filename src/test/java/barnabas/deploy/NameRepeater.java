@@ -1,16 +1,16 @@
 package barnabas.deploy;
 
-import java.util.concurrent.CompletionStage;
+import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
 import akka.pattern.Patterns;
 import akka.persistence.AbstractPersistentActor;
 import akka.persistence.SaveSnapshotSuccess;
 import akka.persistence.SnapshotOffer;
-import akka.actor.ActorRef;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +44,8 @@ final class NameRepeater extends AbstractPersistentActor {
                     .map(id -> system.actorOf(Props.create(NameRepeater.class, () -> new NameRepeater(id))))
                     .map(actor -> Patterns.ask(actor, "repeat", Duration.ofSeconds(30)))
                     .toList();
-            states.forEach(state -> System.out.println(state.toCompletableFuture().join()));
+            states.forEach(
+                    state -> System.out.println(state.toCompletableFuture().join()));
         } finally {
             system.terminate();
         }

@@ -16,13 +16,13 @@ public record Page(Path path) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```");
 
     /** The text between two fences. */
-    record Block(String language, String text) {}
+    public record Block(String language, String text) {}
 
     public static Page at(String path) {
         return new Page(Path.of(path));
     }
 
-    List<Block> blocks() throws IOException {
+    public List<Block> blocks() throws IOException {
         return BLOCK.matcher(Files.readString(path))
                 .results()
                 .map(block -> new Block(block.group(1), block.group(2)))

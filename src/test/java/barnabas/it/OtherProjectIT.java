@@ -1,15 +1,14 @@
 package barnabas.it;
 
-import barnabas.it.disk.Programs;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.jar.JarFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.it.disk.Programs;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications outside of this repository use the client, the journal and the test kit. */
@@ -108,7 +108,8 @@ class OtherProjectIT {
     @ParameterizedTest
     @CsvSource({"barnabas-client, barnabas/client/Consumer.html", "barnabas-testkit, barnabas/testkit/Broker.html"})
     void theJavadocIsInstalledBesideTheLibrary(String artifact, String page) throws Exception {
-        try (JarFile javadoc = new JarFile(projects.installed(artifact, "-javadoc.jar").toFile())) {
+        try (JarFile javadoc =
+                new JarFile(projects.installed(artifact, "-javadoc.jar").toFile())) {
             assertThat(javadoc.getEntry(page)).isNotNull();
         }
     }

@@ -83,18 +83,44 @@ class JournalDurabilityTest {
         }
     }
 
+    private EventLog eventLog(JournalDriver actor, SegmentFiles files) {
+        return new EventLog(
+                PID,
+                new EventFolder(dir),
+                new JournalSettings(dir, true, 1 << 20, 10),
+                files,
+                new EventCodec(SerializationExtension.get(actor.system), InstantSource.system()),
+                new LongAdder());
+    }
+
+    @Test
+    void afterAFirstWriteThatCouldNotCreateTheFolderNoLaterEventIsStoredUntilTheRecovery() throws IOException {
+        try (JournalDriver actor = JournalDriver.open(dir)) {
+            EventLog log = eventLog(actor, new FaultyDisk().files());
+            assertThat(log.highestSequenceNr()).isZero();
+            Path folder = dir.resolve("events").resolve(PersistenceIdFolder.name(PID));
+            assertThat(folder).as("a recovery creates no folder").doesNotExist();
+
+            Files.createSymbolicLink(folder, dir.resolve("nowhere"));
+            assertThatThrownBy(() -> log.write(List.of(actor.atomic(actor.event(PID, 1, "a")))))
+                    .isInstanceOf(IOException.class);
+            Files.delete(folder);
+            assertThatThrownBy(() -> log.write(List.of(actor.atomic(actor.event(PID, 2, "b")))))
+                    .hasMessageContaining("has lost an earlier write");
+
+            assertThat(log.highestSequenceNr()).isZero();
+            assertThat(log.write(List.of(actor.atomic(actor.event(PID, 1, "c")))))
+                    .containsExactly(Optional.empty());
+            log.close();
+        }
+    }
+
     @Test
     void afterAFailedFlushTheActorWritesAgainOnceItHasRecovered() throws IOException {
         FaultyDisk disk = new FaultyDisk();
         SegmentFiles files = disk.files();
         try (JournalDriver actor = JournalDriver.open(dir)) {
-            EventLog log = new EventLog(
-                    PID,
-                    new EventFolder(dir),
-                    new JournalSettings(dir, true, 1 << 20, 10),
-                    files,
-                    new EventCodec(SerializationExtension.get(actor.system), InstantSource.system()),
-                    new LongAdder());
+            EventLog log = eventLog(actor, files);
             log.write(List.of(actor.atomic(actor.event(PID, 1, "a"))));
             disk.forceFails = true;
             assertThatThrownBy(() -> log.write(List.of(actor.atomic(actor.event(PID, 2, "b")))))

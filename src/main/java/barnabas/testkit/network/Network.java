@@ -1,8 +1,5 @@
 package barnabas.testkit.network;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
 import barnabas.testkit.process.FreePorts;
 import barnabas.testkit.process.LocalBroker;
 import java.io.IOException;
@@ -19,6 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The proxies between the brokers of a cluster, and between brokers and clients. Data that is held waits as behind an

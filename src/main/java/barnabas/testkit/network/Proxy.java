@@ -39,7 +39,8 @@ final class Proxy implements AutoCloseable {
         this.way = way;
         this.here = here;
         this.target = LocalBroker.address(target);
-        this.probe = new ListenerProbe(this.target, System.getProperty("os.name", "").equals("Linux"));
+        this.probe =
+                new ListenerProbe(this.target, System.getProperty("os.name", "").equals("Linux"));
     }
 
     Way way() {

@@ -17,6 +17,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -100,8 +101,9 @@ class UsageIT {
             assertThat(orders.path("silent")).hasToString("[3]");
             assertThat(orders.at("/usage/records").asInt()).isEqualTo(RECORDS / 2);
         });
-        assertThat(Jsoup.parse(cluster.broker(1).get("/topics")).text())
-                .contains("No response from broker 3", "orders 2 1 ≥ 50");
+        Document topics = Jsoup.parse(cluster.broker(1).get("/topics"));
+        assertThat(topics.text()).contains("No response from broker 3");
+        assertThat(topics.select("tbody tr:contains(orders)").text()).contains("≥ 50 2 1");
         cluster.node(3).kill();
     }
 }
