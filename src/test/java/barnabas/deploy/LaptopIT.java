@@ -44,9 +44,12 @@ class LaptopIT {
                 "PATH=$PATH:" + DISTRIBUTION.resolve("bin") + "\n" + script);
     }
 
+    /** The distribution has the libraries, but not the test kit. */
     private static String java(Class<?> program) {
-        return "java -Xmx256m -Djava.io.tmpdir=$TMPDIR -Dbarnabas.distribution=%1$s -cp '%2$s:%1$s/lib/*:%1$s/conf' '%3$s'"
-                .formatted(DISTRIBUTION, PROJECT.resolve("target/test-classes"), program.getName());
+        String classPath =
+                "%1$s/lib/*:%1$s/conf:%2$s/target/classes:%2$s/target/test-classes".formatted(DISTRIBUTION, PROJECT);
+        return "java -Xmx256m -Djava.io.tmpdir=$TMPDIR -Dbarnabas.distribution=%s -cp '%s' '%s'"
+                .formatted(DISTRIBUTION, classPath, program.getName());
     }
 
     @Test
