@@ -25,7 +25,7 @@ final class ListenerProbe {
     }
 
     synchronized boolean isListening() throws IOException {
-        wasListening = isLinux || wasListening ? isPortTaken() : acceptsConnection();
+        wasListening = (isLinux || wasListening) ? isPortTaken() : acceptsConnection();
         return wasListening;
     }
 
