@@ -63,7 +63,8 @@
     <tests.order>reversealphabetical</tests.order>
     <unit-tests.reports>${project.build.directory}/surefire-reports</unit-tests.reports>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
-    <unit-tests.skip>false</unit-tests.skip>
+    <unit-tests.skip>${maven.test.skip}</unit-tests.skip>
+    <maven.test.skip>false</maven.test.skip>
     <!-- Processes that share the classes of unit tests. Many classes only wait while the simulation computes. -->
     <unit-tests.forks>4</unit-tests.forks>
     <kills>2</kills>
@@ -1029,6 +1030,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${maven.test.skip}</skip>
               <target>
                 <exec executable="${maven.home}/bin/mvn" failonerror="true">
                   <arg line="--batch-mode --quiet --file src/test/kafka-tools/pom.xml package"/>
