@@ -3,13 +3,17 @@ package barnabas.journal;
 import akka.persistence.AtomicWrite;
 import akka.persistence.PersistentRepr;
 import barnabas.log.SegmentFiles;
+import barnabas.log.file.StorageException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -34,6 +38,13 @@ final class EventJournal {
     /** In the order of their last use. The first has been idle for the longest time. */
     private final LinkedHashMap<String, EventLog> logs = new LinkedHashMap<>(16, 0.75f, true);
 
+    /**
+     * The ids whose last write the disk has failed. An actor may have sent further writes before it learns of that. They
+     * would leave a gap in its events, so they fail too until the actor recovers. A log cannot remember this, because it
+     * may be closed meanwhile.
+     */
+    private final Set<String> awaitingRecovery = ConcurrentHashMap.newKeySet();
+
     private boolean closed;
 
     EventJournal(
@@ -48,11 +59,26 @@ final class EventJournal {
 
     /** Returns for each write why it was rejected, or empty if it was not. */
     CompletableFuture<Iterable<Optional<Exception>>> write(String persistenceId, List<AtomicWrite> writes) {
-        return with(persistenceId, log -> log.write(writes));
+        return with(persistenceId, log -> {
+            if (awaitingRecovery.contains(persistenceId)) {
+                throw new StorageException("persistenceId=" + persistenceId + " has lost an earlier write", null);
+            }
+            try {
+                return log.write(writes);
+            } catch (IOException | UncheckedIOException | StorageException failure) {
+                awaitingRecovery.add(persistenceId);
+                throw failure;
+            }
+        });
     }
 
+    /** Every recovery begins with this call. */
     CompletableFuture<Long> highestSequenceNr(String persistenceId) {
-        return with(persistenceId, EventLog::highestSequenceNr);
+        return with(persistenceId, log -> {
+            long highest = log.highestSequenceNr();
+            awaitingRecovery.remove(persistenceId);
+            return highest;
+        });
     }
 
     CompletableFuture<@Nullable Void> replay(

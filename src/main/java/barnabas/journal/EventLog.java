@@ -48,9 +48,6 @@ final class EventLog {
     /** If not, the open log is empty, and its path is only for reading. */
     private boolean hasFolder;
 
-    /** Like a failed log, this refuses writes until the next recovery. They would follow one that was lost. */
-    private boolean hasFailedToCreateFolder;
-
     EventLog(
             String persistenceId,
             EventFolder events,
@@ -130,7 +127,6 @@ final class EventLog {
      * lost.
      */
     long highestSequenceNr() throws IOException {
-        hasFailedToCreateFolder = false;
         PartitionLog log = opened;
         if (log != null && log.hasFailed()) {
             opened = null;
@@ -205,21 +201,13 @@ final class EventLog {
 
     /** The first write creates the folder, so an actor that only recovers leaves none. */
     private PartitionLog openForWriting() throws IOException {
-        if (hasFailedToCreateFolder) {
-            throw new StorageException("persistenceId=" + persistenceId + " has lost an earlier write", null);
-        }
         PartitionLog log = open();
         if (hasFolder) {
             return log;
         }
-        try {
-            close();
-            events.lockSubfolders().forWriting(persistenceId);
-            return open();
-        } catch (IOException | RuntimeException failure) {
-            hasFailedToCreateFolder = true;
-            throw failure;
-        }
+        close();
+        events.lockSubfolders().forWriting(persistenceId);
+        return open();
     }
 
     private PartitionLog open() throws IOException {

@@ -94,24 +94,23 @@ class JournalDurabilityTest {
     }
 
     @Test
-    void afterAFirstWriteThatCouldNotCreateTheFolderNoLaterEventIsStoredUntilTheRecovery() throws IOException {
-        try (JournalDriver actor = JournalDriver.open(dir)) {
-            EventLog log = eventLog(actor, new FaultyDisk().files());
-            assertThat(log.highestSequenceNr()).isZero();
+    void afterAFailedWriteNoLaterEventIsStoredUntilTheRecoveryEvenIfTheLogWasClosed() throws IOException {
+        var oneOpenLog = ConfigFactory.parseString("barnabas.journal.open-logs-max = 1")
+                .withFallback(JournalDriver.config(dir, "acked"));
+        try (var journal = new JournalDriver(oneOpenLog, "barnabas.journal")) {
+            assertThat(journal.replay(PID).highestSequenceNr()).isZero();
             Path folder = dir.resolve("events").resolve(PersistenceIdFolder.name(PID));
             assertThat(folder).as("a recovery creates no folder").doesNotExist();
 
             Files.createSymbolicLink(folder, dir.resolve("nowhere"));
-            assertThatThrownBy(() -> log.write(List.of(actor.atomic(actor.event(PID, 1, "a")))))
-                    .isInstanceOf(IOException.class);
+            JournalDriver.expectFailed(journal.write(List.of(journal.atomic(journal.event(PID, 1, "lost")))));
             Files.delete(folder);
-            assertThatThrownBy(() -> log.write(List.of(actor.atomic(actor.event(PID, 2, "b")))))
-                    .hasMessageContaining("has lost an earlier write");
+            journal.writeEach("other", 1, 1);
 
-            assertThat(log.highestSequenceNr()).isZero();
-            assertThat(log.write(List.of(actor.atomic(actor.event(PID, 1, "c")))))
-                    .containsExactly(Optional.empty());
-            log.close();
+            assertThat(JournalDriver.expectFailed(journal.write(List.of(journal.atomic(journal.event(PID, 2, "b"))))))
+                    .hasMessageContaining("has lost an earlier write");
+            assertThat(journal.replay(PID).events()).isEmpty();
+            journal.writeEach(PID, 1, 1);
         }
     }
 

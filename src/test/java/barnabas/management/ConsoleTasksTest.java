@@ -158,6 +158,12 @@ class ConsoleTasksTest {
                                 "{\"configs\":{\"retention.ms\":7},\"dry_run\":true}")
                         .body())
                 .contains("Write dryRun instead of dry_run");
+        assertThat(broker.post(ROOT, "/api/topics/orders/configs?dryRun=true", "{\"configs\":{\"retention.ms\":7}}")
+                        .body())
+                .contains("reads no query");
+        assertThat(broker.post(ROOT, "/api/topics/orders/empty?dryRun=true", "{}")
+                        .body())
+                .contains("reads no query");
 
         assertThat(configs()).isEmpty();
         assertThat(broker.node.metadata.image().clusterConfigs()).isEmpty();

@@ -192,7 +192,7 @@ public final class ConfigsApi implements Subject {
     /** Other unknown fields are ignored, but this one would make a change that was only to be checked. */
     private static void refuseMisspeltDryRun(JsonNode body) {
         body.fieldNames().forEachRemaining(field -> {
-            if (!field.equals(DRY_RUN) && field.matches("(?i)dry.?run|validate.?only")) {
+            if (!field.equals(DRY_RUN) && field.matches("(?i).*dry.*|validate.?only")) {
                 throw Refusal.badField(field, "Write " + DRY_RUN + " instead of " + field + ". Nothing was changed.");
             }
         });

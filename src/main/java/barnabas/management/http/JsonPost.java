@@ -42,7 +42,19 @@ public final class JsonPost extends AllDirectives {
                 BODY_BYTES_MAX,
                 () -> entity(
                         Unmarshaller.forMediaType(MediaTypes.APPLICATION_JSON, Unmarshaller.entityToByteString()),
-                        body -> completeWithFuture(answer(JsonBody.parse(body.toArrayUnsafe(), fields), answer))));
+                        body -> completeWithFuture(answer(JsonBody.parse(body.toArrayUnsafe(), fields), json -> {
+                            refuseQueryOfRouteWithDryRun(request);
+                            return answer.apply(json);
+                        }))));
+    }
+
+    /** A query is not read. So {@code ?dryRun=true} or {@code ?partition=3} would delete what the user meant to keep. */
+    private void refuseQueryOfRouteWithDryRun(HttpRequest request) {
+        if (fields.contains("dryRun")
+                && !request.getUri().rawQueryString().orElse("").isEmpty()) {
+            throw Refusal.badRequest(
+                    "This route reads no query. Put its fields into the JSON body. Nothing was changed.");
+        }
     }
 
     private static CompletionStage<HttpResponse> answer(
