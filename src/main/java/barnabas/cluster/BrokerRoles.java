@@ -18,25 +18,27 @@ import java.util.stream.IntStream;
 
 /**
  * Encodes and decodes what a broker announces in its Akka cluster roles: its id, the port for replication on the host
- * of its Akka address, the highest feature level that it supports, and the incarnation with which its links introduce
- * it (rule F6). Other versions ignore roles that they do not know.
+ * of its Akka address, the highest feature level that it supports, the incarnation with which its links introduce it
+ * (rule F6), and its limit of replicas. Other versions ignore roles that they do not know.
  */
 public final class BrokerRoles {
     private static final String BROKER = "broker-";
     private static final String REPLICATION = "replication-";
     private static final String FEATURES = "features-";
     private static final String INCARNATION = "incarnation-";
+    private static final String REPLICAS_MAX = "replicas-max-";
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
     private BrokerRoles() {}
 
-    public static List<String> of(BrokerId broker, int replicationPort, long incarnation) {
+    public static List<String> of(BrokerId broker, int replicationPort, long incarnation, int replicasMax) {
         return List.of(
                 Shards.role(broker),
                 REPLICATION + replicationPort,
                 FEATURES + FeatureLevel.NEWEST,
-                INCARNATION + incarnation);
+                INCARNATION + incarnation,
+                REPLICAS_MAX + replicasMax);
     }
 
     /** Tells the processes of one broker apart. Empty for a broker of 0.1.0. */
@@ -80,6 +82,11 @@ public final class BrokerRoles {
     /** The highest feature level that a member supports. The first release does not announce it. */
     public static int highestLevel(Member member) {
         return number(member.getRoles(), FEATURES).orElse(FeatureLevel.FIRST);
+    }
+
+    /** The broker's {@code limits.replicas}. Empty for a broker before 0.3.0, or if the limit is beyond any cluster. */
+    public static OptionalInt replicasMax(Collection<String> roles) {
+        return number(roles, REPLICAS_MAX);
     }
 
     /** The address where other brokers reach a member. Empty if it has no port for replication. */

@@ -8,7 +8,7 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef.Range;
 import org.apache.kafka.common.config.TopicConfig;
 
-/** Limits on connections, requests, idempotent producers and moving replicas. */
+/** Limits on connections, requests, idempotent producers and replicas. */
 public final class LimitRows {
     private static final Section ROWS = new Section();
 
@@ -72,6 +72,10 @@ public final class LimitRows {
             .changeable(Change.SINCE_LEVEL_2)
             .kafkaLimits(Range.atLeast(1))
             .doc("How long an idempotent producer is remembered after its last batch.");
+
+    public static final Setting<Integer> REPLICAS = ROWS.integer("limits.replicas", 0)
+            .limits(atLeast(0))
+            .doc("The controller creates no partitions that would give this broker more replicas.");
 
     /** The bytes per second that a broker sends to replicas that are new to their partitions (KIP-73). */
     public static final Setting<Long> LEADER_THROTTLED_RATE = throttled("leader.replication.throttled.rate");

@@ -243,6 +243,14 @@ final class Follower extends Role {
         return rank;
     }
 
+    /**
+     * T5: brokers that start thousands of new replicas get seconds apart. With the usual turns, the fastest broker would
+     * try all elections in vain, then win too many, and have to hand them over.
+     */
+    private boolean leavesFirstElectionToOthers() {
+        return state.term() == 0 && state.nowMs() < state.firstTurnEndMs() && rank() > 0;
+    }
+
     /** Sets the pause before this replica tries to be elected again. */
     Follower electAfter(long waitMs) {
         electionAtMs = state.rules.retriesElection() ? state.nowMs() + waitMs : NOT_SET - 1;
@@ -278,6 +286,10 @@ final class Follower extends Role {
             return this;
         }
         if (!state.membership().contains(state.self) || !state.rules.mayVote(state.integrity())) {
+            return this;
+        }
+        if (leavesFirstElectionToOthers()) {
+            state.wakeAt(state.firstTurnEndMs());
             return this;
         }
         if (electionAtMs == NOT_SET) {

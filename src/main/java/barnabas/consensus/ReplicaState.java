@@ -37,6 +37,7 @@ final class ReplicaState {
     /** Outlasts a leadership, because a hand-over that fails can end in an election that this replica wins. */
     long nextOwnHandOverMs = Long.MIN_VALUE;
 
+    private long firstStepMs = Links.NEVER;
     private Starts recordedStarts;
     private long ackThrough;
     private long majorityStart;
@@ -69,11 +70,17 @@ final class ReplicaState {
     /** Sets the circumstances of the next input. */
     void beginStep(StepContext now) {
         context = now;
+        firstStepMs = firstStepMs == Links.NEVER ? now.nowMs() : firstStepMs;
         wakeAtMs = Output.NO_WAKE;
     }
 
     long nowMs() {
         return context.nowMs();
+    }
+
+    /** Until then, the first election of a new partition is left to its first voter (rule T5). */
+    long firstTurnEndMs() {
+        return firstStepMs + settings.firstTurnMs();
     }
 
     long random() {

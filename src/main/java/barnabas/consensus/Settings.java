@@ -6,6 +6,7 @@ package barnabas.consensus;
  * @param electionTimeoutMs a broker that is silent for this long counts as dead (rule T4)
  * @param leaseMs how long a lease lasts after the leader sent a ping that was echoed: 0.8 election timeouts (rule T2)
  * @param staggerMs how much later than the voter before it a live voter becomes a candidate (rule T5)
+ * @param firstTurnMs how long the voters of a new partition leave its first election to the first one (rule T5)
  * @param retryMinMs shortest pause before another attempt (rule T5)
  * @param retryMaxMs longest pause before another attempt. It is doubled after attempts that were not answered
  * @param voteHoldMs how much longer a voter waits after it has voted for another candidate, because votes have to be
@@ -22,6 +23,7 @@ public record Settings(
         long electionTimeoutMs,
         long leaseMs,
         long staggerMs,
+        long firstTurnMs,
         long retryMinMs,
         long retryMaxMs,
         long voteHoldMs,
@@ -32,7 +34,7 @@ public record Settings(
         int windowBytes,
         int appendBytes) {
     public static final Settings DEFAULT =
-            new Settings(1000, 800, 100, 50, 150, 400, 500, 5, 2000, 5000, 4 << 20, 1 << 20);
+            new Settings(1000, 800, 100, 2000, 50, 150, 400, 500, 5, 2000, 5000, 4 << 20, 1 << 20);
 
     /** After three doublings, the average pause of 100 ms is still below the election timeout. */
     private static final int DOUBLINGS_MAX = 3;

@@ -83,6 +83,9 @@ final class SegmentIndex {
      * timestamp.
      */
     void spill() {
+        if (!times.hasRowsInMemory() && !offsets.hasRowsInMemory()) {
+            return; // or else the next flush would create and flush two empty files
+        }
         // Timestamps first, because a row of offsets implies that the timestamps up to it are there.
         if (times.spillIfPossible()) {
             offsets.spillIfPossible();

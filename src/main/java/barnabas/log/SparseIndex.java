@@ -291,6 +291,10 @@ final class SparseIndex {
         lastKey = Long.MIN_VALUE;
     }
 
+    boolean hasRowsInMemory() {
+        return rows.count > 0;
+    }
+
     /**
      * Writes the rows in memory to the file. If that fails, they stay in memory, because an index must never stop an
      * append.

@@ -15,6 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class PartitionAddition {
     private final MetadataImage image;
     private final ReplicaPlacer placer;
+    private final ReplicaLimits limits;
     private final List<MetadataRecord> records = new ArrayList<>();
     private final int existingPartitions;
     private int createdPartitions;
@@ -23,6 +24,7 @@ public final class PartitionAddition {
     public PartitionAddition(MetadataImage image, Placement placement) {
         this.image = image;
         this.placer = new ReplicaPlacer(image, placement);
+        this.limits = new ReplicaLimits(image, placement);
         this.existingPartitions = image.partitionCount();
     }
 
@@ -60,13 +62,15 @@ public final class PartitionAddition {
         if (!placementCheck.succeeded()) {
             return placementCheck;
         }
-        createdPartitions += more.totalCount() - present;
-        records.add(new PartitionsAdded(
-                topic.id(),
-                more.assignment().isEmpty()
-                        ? placer.place(topic.partitions(), more.totalCount() - present, replicationFactor)
-                        : placer.assign(present, more.assignment())));
-        return Outcome.DONE;
+        List<PartitionImage> added = more.assignment().isEmpty()
+                ? placer.place(topic.partitions(), more.totalCount() - present, replicationFactor)
+                : placer.assign(present, more.assignment());
+        Outcome reserved = limits.reserve(topic.name(), added);
+        if (reserved.succeeded()) {
+            createdPartitions += added.size();
+            records.add(new PartitionsAdded(topic.id(), added));
+        }
+        return reserved;
     }
 
     private Outcome validateCount(MorePartitions more, int present) {

@@ -30,6 +30,7 @@ public final class TopicCreation {
     private final Map<String, String> node;
     private final Supplier<Uuid> ids;
     private final ReplicaPlacer placer;
+    private final ReplicaLimits limits;
     private final Assignments assignments;
     private final TopicNames names;
     private final List<MetadataRecord> records = new ArrayList<>();
@@ -52,6 +53,7 @@ public final class TopicCreation {
         this.defaults = defaults;
         this.ids = ids;
         this.placer = new ReplicaPlacer(image, placement);
+        this.limits = new ReplicaLimits(image, placement);
         this.assignments = new Assignments(image);
         this.existingPartitions = image.partitionCount();
         this.names = new TopicNames(image.topics().keySet());
@@ -99,13 +101,17 @@ public final class TopicCreation {
         if (!withinLimit.succeeded()) {
             return CreatedTopic.refused(topic.name(), withinLimit);
         }
-        return accept(topic, validateOnly ? Uuid.ZERO_UUID : ids.get());
-    }
-
-    private CreatedTopic accept(NewTopic topic, Uuid id) {
         List<PartitionImage> partitions = topic.assignment().isEmpty()
                 ? placer.place(List.of(), partitions(topic), replicationFactor(topic))
                 : placer.assign(0, List.copyOf(new TreeMap<>(topic.assignment()).values()));
+        Outcome reserved = limits.reserve(topic.name(), partitions);
+        if (!reserved.succeeded()) {
+            return CreatedTopic.refused(topic.name(), reserved);
+        }
+        return accept(topic, partitions, validateOnly ? Uuid.ZERO_UUID : ids.get());
+    }
+
+    private CreatedTopic accept(NewTopic topic, List<PartitionImage> partitions, Uuid id) {
         names.add(topic.name());
         createdPartitions += partitions.size();
         records.add(new TopicCreated(id, topic.name(), partitions, topic.configs()));

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /**
  * Decides which replicas are shown as in sync (rule C4): those that are in touch and have reached the leader's log end
  * within the last ten seconds. Under load, a follower never reaches the current end. So it is enough to reach the end
- * that the log had at the previous look.
+ * that the log had at the previous look. That also holds after a quiet time, in which the leader does not look.
  */
 final class InSync {
     static final long BEHIND_MAX_MS = 10_000;
@@ -20,12 +20,10 @@ final class InSync {
     private final BrokerId self;
     private final Map<ReplicaId, Long> atEndMs = new HashMap<>();
     private long sampledEnd;
-    private long sampledMs;
 
-    InSync(BrokerId self, long nowMs, long end) {
+    InSync(BrokerId self, long end) {
         this.self = self;
         this.sampledEnd = end;
-        this.sampledMs = nowMs;
     }
 
     /** Looks at the followers of a leader whose log ends at {@code end}. */
@@ -33,10 +31,8 @@ final class InSync {
         Set<BrokerId> inSync = new TreeSet<>();
         inSync.add(self);
         for (FollowerStatus follower : followers) {
-            if (follower.match() >= end) {
+            if (follower.match() >= sampledEnd) {
                 atEndMs.put(follower.replica(), nowMs);
-            } else if (follower.match() >= sampledEnd) {
-                atEndMs.merge(follower.replica(), sampledMs, Math::max);
             }
             Long since = atEndMs.get(follower.replica());
             if (follower.connected() && since != null && nowMs - since < BEHIND_MAX_MS) {
@@ -44,7 +40,6 @@ final class InSync {
             }
         }
         sampledEnd = end;
-        sampledMs = nowMs;
         return inSync;
     }
 }

@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Announces to all brokers which replicas are in sync with this leader (rule C4). Looks at the followers from time to
- * time, and again soon while one of them is catching up. Used by the replica's actor only.
+ * time while the replica gets inputs, and soon after one has answered that is not in sync. A silent follower needs no
+ * timer here, because consensus repeats its append (rule A7). Used by the replica's actor only.
  */
 final class InSyncAnnouncer {
     /** Under load, the followers are looked at this often. */
     private static final long CHECK_MS = 100;
 
-    /** The timer for a partition that gets no more input, while a follower is still behind. */
+    /** The timer for a partition that gets no more input, after a follower has caught up. */
     private static final Duration CHECK_AGAIN = Duration.ofMillis(200);
 
     private final BrokerId self;
@@ -26,6 +27,7 @@ final class InSyncAnnouncer {
     private @Nullable InSync inSync;
     private Set<BrokerId> announced = Set.of();
     private long checkedMs;
+    private boolean checkScheduled;
 
     InSyncAnnouncer(BrokerId self, RaftLink link, RaftEvents events, ReplicaMailbox mailbox) {
         this.self = self;
@@ -34,14 +36,15 @@ final class InSyncAnnouncer {
         this.mailbox = mailbox;
     }
 
-    void elected(long nowMs, long logEnd) {
-        inSync = new InSync(self, nowMs, logEnd);
+    void elected(long logEnd) {
+        inSync = new InSync(self, logEnd);
         announced = Set.of();
         checkedMs = 0;
     }
 
     void stop() {
         inSync = null;
+        checkScheduled = false;
         mailbox.cancel(RaftCommand.Tick.CHECK_IN_SYNC);
     }
 
@@ -62,12 +65,17 @@ final class InSyncAnnouncer {
             announced = now;
             link.announceInSync(epoch, now);
         }
-        boolean catchingUp = followers.stream()
-                .anyMatch(follower -> link.isAlive(follower.replica().broker())
-                        && (follower.match() < logEnd
-                                || !now.contains(follower.replica().broker())));
-        if (catchingUp) {
+    }
+
+    /** A follower has answered an append. If it is not in sync yet, it may be now. */
+    void onReply(BrokerId follower) {
+        if (inSync != null && !checkScheduled && !announced.contains(follower)) {
+            checkScheduled = true;
             mailbox.startTimer(RaftCommand.Tick.CHECK_IN_SYNC, CHECK_AGAIN);
         }
+    }
+
+    void onTimerFired() {
+        checkScheduled = false;
     }
 }

@@ -168,9 +168,9 @@ final class RaftDriver {
         return appender.isIdle();
     }
 
-    /** The state at the end of the log; none if not all of it is committed (rule L9). */
+    /** The state at the end of the log; none if not all of it is committed, or if it is not worth a file (rule L9). */
     Optional<Checkpoint> finalCheckpoint() {
-        return appender.end().endOffset() <= highWatermark()
+        return appender.end().endOffset() <= highWatermark() && appender.needsFinalCheckpoint()
                 ? Optional.of(appender.finalCheckpoint())
                 : Optional.empty();
     }
@@ -239,6 +239,9 @@ final class RaftDriver {
         }
         if (!(message instanceof Message.Append append) || !records.hasRemaining()) {
             input(new Input.Received(message, incoming.session()));
+            if (message instanceof Message.AppendReply) {
+                outputs.inSync().onReply(message.from().broker());
+            }
             incoming.done().run();
             return;
         }
@@ -272,7 +275,10 @@ final class RaftDriver {
                 tick();
                 outputs.checkInSync();
             }
-            case CHECK_IN_SYNC -> outputs.checkInSync();
+            case CHECK_IN_SYNC -> {
+                outputs.inSync().onTimerFired();
+                outputs.checkInSync();
+            }
             case SUCCESSOR -> outputs.successorKnown();
             case HELD -> outputs.reads()
                     .takeHeld(outputs.status())
@@ -420,11 +426,11 @@ final class RaftDriver {
     }
 
     /**
-     * A single voter has no use for batches that are written but not flushed, and the flush says both. That saves one
-     * of the three steps of consensus for each batch.
+     * Only a leader with followers has a use for batches that are written but not flushed, and the flush says both. That
+     * saves all other replicas a step of consensus for each batch.
      */
     private void afterWrite(Input input) {
-        if (input instanceof Input.Written && leadsAsOnlyVoter()) {
+        if (input instanceof Input.Written && (!leads() || voters() == 1)) {
             outputs.answer();
             processPending();
         } else {

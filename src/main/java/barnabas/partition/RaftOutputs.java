@@ -102,6 +102,10 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
         return reads;
     }
 
+    InSyncAnnouncer inSync() {
+        return inSync;
+    }
+
     RaftEvents events() {
         return events;
     }
@@ -278,7 +282,7 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
             led = status().leads();
             if (led) {
                 successorKnown();
-                inSync.elected(nowMs(), appender.end().endOffset());
+                inSync.elected(appender.end().endOffset());
             } else {
                 recent.clear();
                 awaitSuccessor();

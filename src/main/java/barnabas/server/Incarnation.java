@@ -39,9 +39,6 @@ final class Incarnation {
 
     private static final Logger LOG = LoggerFactory.getLogger(Incarnation.class);
 
-    /** The whole process must end within five seconds of SIGTERM. */
-    private static final Duration STOP_MAX = Duration.ofMillis(4500);
-
     /** Remoting takes a second to flush its messages when the actor system ends. */
     private static final Duration ABORT_CONNECTIONS_AFTER = Duration.ofSeconds(2);
 
@@ -174,6 +171,10 @@ final class Incarnation {
         system.terminate();
     }
 
+    StopTimes stopTimes() {
+        return storage.stopTimes();
+    }
+
     /**
      * Answers the accepted requests, flushes the logs, marks the data as clean, and ends the broker. Blocks, but not
      * for long.
@@ -183,13 +184,14 @@ final class Incarnation {
             return;
         }
         ActorRef<NodeGuardian.Command> guardian = system;
+        Duration most = stopTimes().actors();
         try {
-            AskPattern.<NodeGuardian.Command, Done>ask(guardian, NodeGuardian.Stop::new, STOP_MAX, system.scheduler())
+            AskPattern.<NodeGuardian.Command, Done>ask(guardian, NodeGuardian.Stop::new, most, system.scheduler())
                     .toCompletableFuture()
-                    .get(STOP_MAX.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(most.toMillis(), TimeUnit.MILLISECONDS);
             storage.close();
         } catch (ExecutionException | TimeoutException unclean) {
-            LOG.warn("the broker did not stop cleanly within {} ms", STOP_MAX.toMillis(), unclean);
+            LOG.warn("the broker did not stop cleanly within {} ms", most.toMillis(), unclean);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }

@@ -23,9 +23,6 @@ public final class Launcher {
     private static final int ENDED_BY_ITSELF = 1;
     private static final int CANNOT_START = 2;
 
-    /** The whole process must end within five seconds of SIGTERM. */
-    private static final Duration STOP_MAX = Duration.ofMillis(4800);
-
     private static final Duration LAST_LINES_MAX = Duration.ofMillis(100);
     private static final Duration LOGGING_MAX = Duration.ofSeconds(5);
 
@@ -178,7 +175,9 @@ public final class Launcher {
      */
     private static void stop(@Nullable Node node) {
         if (node != null) {
-            join(inBackground("barnabas-stopping", () -> stopAndLog(node)), STOP_MAX);
+            join(
+                    inBackground("barnabas-stopping", () -> stopAndLog(node)),
+                    node.stopTimes().process());
             join(inBackground("barnabas-logging", Launcher::stopLogging), LAST_LINES_MAX);
         }
         Runtime.getRuntime().halt(STOPPED);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Tells which feature levels the brokers support, as they announce in their Akka cluster roles. */
+/** Tells which feature levels and how many replicas the brokers support, as they announce in their Akka cluster roles. */
 record MemberFeatures(Cluster cluster) implements FeatureSupport {
     /**
      * The other brokers that are reachable and support a level. Empty until this broker has joined the Akka cluster,
@@ -58,5 +58,16 @@ record MemberFeatures(Cluster cluster) implements FeatureSupport {
             }
         }
         return false;
+    }
+
+    @Override
+    public int replicasMax(BrokerId broker) {
+        for (Member member : cluster.state().getMembers()) {
+            if (member.hasRole(Shards.role(broker))
+                    && ClusterFormationActor.ADMITTED_STATUSES.contains(member.status())) {
+                return BrokerRoles.replicasMax(member.getRoles()).orElse(Integer.MAX_VALUE);
+            }
+        }
+        return Integer.MAX_VALUE;
     }
 }

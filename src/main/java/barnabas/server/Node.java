@@ -33,7 +33,7 @@ public final class Node {
     private final CompletableFuture<BoundListeners> started = new CompletableFuture<>();
     private final CompletableFuture<Done> ended = new CompletableFuture<>();
     private final CompletableFuture<Done> leaving = new CompletableFuture<>();
-    private Incarnation current;
+    private volatile Incarnation current;
     private @Nullable BoundListeners serving;
     private Duration pause = PAUSE_MIN;
     private boolean stopping;
@@ -139,6 +139,10 @@ public final class Node {
         }
         last.stop();
         started.completeExceptionally(new ConfigException("the broker was stopped before it had started"));
+    }
+
+    StopTimes stopTimes() {
+        return current.stopTimes();
     }
 
     private Incarnation begin() {

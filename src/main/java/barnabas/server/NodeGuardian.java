@@ -96,17 +96,11 @@ final class NodeGuardian {
 
     private static final Duration WARN_EVERY = Duration.ofSeconds(30);
 
-    /** The next leader takes over within some tens of milliseconds, or it is dead. */
-    private static final Duration HAND_OVER_MAX = Duration.ofSeconds(1);
-
     /** For this long, clients still get responses that name the new leaders. */
     private static final Duration LINGER_AFTER_HAND_OVER = Duration.ofMillis(200);
 
     /** Long polls may take their time to end. A stop does not wait for all of it. */
     private static final Duration DRAIN_MAX = Duration.ofMillis(1500);
-
-    /** A disk that does not respond must not keep the broker out of its cluster. */
-    private static final Duration CLOSE_MAX = Duration.ofSeconds(4);
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
@@ -434,7 +428,7 @@ final class NodeGuardian {
 
     private Behavior<Command> handOver(BoundListeners servers) {
         context.pipeToSelf(
-                parts.handOver(context, HAND_OVER_MAX),
+                parts.handOver(context, parts.stopTimes().handOver()),
                 (leaderships, cause) -> new HandedOver(leaderships == null ? 0 : leaderships));
         return Behaviors.receive(Command.class)
                 .onMessage(HandedOver.class, done -> onHandedOver(done, servers))
@@ -485,7 +479,7 @@ final class NodeGuardian {
             return closed();
         }
         broker.tell(new BrokerEntity.Stop());
-        timers.startSingleTimer(new CloseNow(), CLOSE_MAX);
+        timers.startSingleTimer(new CloseNow(), parts.stopTimes().close());
         return Behaviors.receive(Command.class)
                 .onMessage(BrokerEnded.class, ended -> closed())
                 .onMessage(CloseNow.class, late -> onCloseNow())
@@ -495,7 +489,10 @@ final class NodeGuardian {
     }
 
     private Behavior<Command> onCloseNow() {
-        context.getLog().warn("the broker did not stop cleanly within {} ms", CLOSE_MAX.toMillis());
+        context.getLog()
+                .warn(
+                        "the broker did not stop cleanly within {} ms",
+                        parts.stopTimes().close().toMillis());
         return closed();
     }
 

@@ -467,6 +467,10 @@ final class NodeParts {
         storage.events().emit(Event.of(EventKind.BROKER_STOPPING, clock.millis(), reason));
     }
 
+    StopTimes stopTimes() {
+        return storage.stopTimes();
+    }
+
     /**
      * Hands over all leaderships of this broker, and takes none of them back. Completes with their number, after
      * {@code most} at the latest.

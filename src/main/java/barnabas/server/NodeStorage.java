@@ -219,6 +219,11 @@ final class NodeStorage {
         return stateLog;
     }
 
+    /** Never blocks. */
+    StopTimes stopTimes() {
+        return StopTimes.forReplicas(stateLog.partitions().size());
+    }
+
     SegmentFiles segmentFiles() {
         return segmentFiles;
     }

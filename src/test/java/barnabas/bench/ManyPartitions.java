@@ -68,7 +68,7 @@ record ManyPartitions(int count) implements Exercise {
     }
 
     /** A client with long timeouts, because a broker may be busy with thousands of partitions. */
-    private static Admin patient(Cluster cluster) {
+    static Admin patient(Cluster cluster) {
         int millis = (int) TimeUnit.SECONDS.toMillis(ANSWER_SECONDS_MAX);
         return cluster.clients().admin(Map.of("request.timeout.ms", millis, "default.api.timeout.ms", millis));
     }

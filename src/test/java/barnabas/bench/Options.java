@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
-import java.util.stream.Collectors;
 
 /**
  * The options of the comparison, from system properties.
@@ -29,8 +28,7 @@ record Options(
         Duration quiet,
         List<Contender> contenders,
         Path results) {
-    private static final String ALL =
-            Arrays.stream(Contender.values()).map(Contender::name).collect(Collectors.joining(","));
+    private static final String USUAL_CONTENDERS = "BARNABAS,KAFKA,KAFKA_TUNED";
 
     Options {
         if (pairs < 1 || load.isNegative() || load.isZero() || warm.isNegative() || quiet.isNegative()) {
@@ -47,7 +45,9 @@ record Options(
                         Long.parseLong(properties.getProperty("seconds", Long.toString(Bout.USUAL.toSeconds())))),
                 Duration.ofSeconds(Long.parseLong(properties.getProperty("warm", "60"))),
                 Duration.ofSeconds(Long.parseLong(properties.getProperty("quiet", "60"))),
-                Arrays.stream(properties.getProperty("contenders", ALL).split(","))
+                Arrays.stream(properties
+                                .getProperty("contenders", USUAL_CONTENDERS)
+                                .split(","))
                         .map(String::trim)
                         .map(Contender::valueOf)
                         .toList(),

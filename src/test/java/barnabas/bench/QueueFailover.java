@@ -2,7 +2,6 @@ package barnabas.bench;
 
 import static org.awaitility.Awaitility.await;
 
-import barnabas.bench.figures.Contender;
 import barnabas.bench.figures.Figure;
 import barnabas.bench.load.Confirmations;
 import barnabas.bench.load.Workers;
@@ -88,7 +87,7 @@ enum QueueFailover implements QueueExercise {
 
     private static Node coordinator(Bout bout, String group) throws Exception {
         Uuid topicId = bout.cluster().describe(bout.keptTopic()).topicId();
-        String key = bout.contender() == Contender.BARNABAS ? group : group + ":" + topicId + ":0";
+        String key = bout.contender().isKafka() ? group + ":" + topicId + ":0" : group;
         TopicDescription state = bout.cluster().describe(stateTopic(bout));
         return bout.cluster()
                 .leader(
@@ -97,9 +96,7 @@ enum QueueFailover implements QueueExercise {
     }
 
     private static String stateTopic(Bout bout) {
-        return bout.contender() == Contender.BARNABAS
-                ? Topic.GROUP_METADATA_TOPIC_NAME
-                : Topic.SHARE_GROUP_STATE_TOPIC_NAME;
+        return bout.contender().isKafka() ? Topic.SHARE_GROUP_STATE_TOPIC_NAME : Topic.GROUP_METADATA_TOPIC_NAME;
     }
 
     @Override

@@ -4,6 +4,7 @@ import barnabas.bench.figures.Contender;
 import barnabas.bench.figures.Entry;
 import barnabas.bench.figures.Goal;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A row of the comparison: what is measured on which brokers, and the goals. */
 public record Row(Entry entry, Systems systems, List<Contender> contenders, Exercise exercise) {
@@ -11,10 +12,13 @@ public record Row(Entry entry, Systems systems, List<Contender> contenders, Exer
         return new Row(new Entry(name, title, List.of(goals)), systems, systems.contenders(), exercise);
     }
 
-    /** The same row with only those contenders that are in {@code some}. */
+    /** The same row with only those contenders that are in {@code some}, and with the release if that is among them. */
     Row among(List<Contender> some) {
-        return new Row(
-                entry, systems, contenders.stream().filter(some::contains).toList(), exercise);
+        List<Contender> left = Stream.concat(contenders.stream(), Stream.of(Contender.RELEASE))
+                .filter(some::contains)
+                .distinct()
+                .toList();
+        return new Row(entry, systems, left, exercise);
     }
 
     /** The same row with Apache Kafka's default settings, also where others are faster. */

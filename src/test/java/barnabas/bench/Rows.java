@@ -3,6 +3,7 @@ package barnabas.bench;
 import static barnabas.bench.figures.Goal.absolute;
 import static barnabas.bench.figures.Goal.medianRatio;
 import static barnabas.bench.figures.Goal.ratio;
+import static barnabas.bench.figures.Goal.ratioToRelease;
 
 import barnabas.bench.figures.Contender;
 import barnabas.bench.figures.Figure;
@@ -36,6 +37,7 @@ public final class Rows {
         rows.addAll(newBrokers());
         rows.addAll(failover());
         rows.addAll(restart());
+        rows.addAll(manyPartitions());
         rows.addAll(growth());
         return List.copyOf(rows);
     }
@@ -376,6 +378,32 @@ public final class Rows {
                         Systems.unflushed(1),
                         new Restart(GB / 10, 5000),
                         ratio(Figure.RESTART, 0.5, 0.15)));
+    }
+
+    /** The rows with other numbers of partitions show how the cost grows. */
+    private static List<Row> manyPartitions() {
+        return List.of(
+                manyPartitions("many-partitions", 30),
+                manyPartitions("many-partitions-1000", 10),
+                manyPartitions("many-partitions-10000", 100));
+    }
+
+    private static Row manyPartitions(String name, int topics) {
+        return Row.of(
+                        name,
+                        "one record to each partition of " + topics
+                                + " topics with 100 partitions, three brokers with a"
+                                + " heap of 1 GB, 3 replicas, default settings",
+                        Systems.onlyOursFlushed(3).withHeap("1g"),
+                        new PartitionRounds(topics),
+                        ratioToRelease(Figure.CALM_ROUND, 0.85, 0.5),
+                        ratioToRelease(Figure.ROUND_AFTER_KILL, 0.85, 0.5),
+                        ratioToRelease(Figure.ROUND_DURING_STOP, 0.35, 0.2),
+                        ratioToRelease(Figure.FIRST_ROUND, 0.6, 0.2),
+                        ratioToRelease(Figure.IN_SYNC, 0.7, 0.3),
+                        ratioToRelease(Figure.RESIDENT, 1, 0.6),
+                        absolute(Figure.LONGEST_WAIT, 500, 100))
+                .untuned();
     }
 
     /** These rows only measure Barnabas. */

@@ -33,6 +33,15 @@ class RowsTest {
     }
 
     @Test
+    void theReleaseTakesPartInARowOnlyIfItIsNamed() {
+        Row row = Rows.named("defaults-6").get(0);
+        assertThat(row.among(Options.of(new Properties()).contenders()).contenders())
+                .containsExactly(Contender.BARNABAS, Contender.KAFKA);
+        assertThat(row.among(List.of(Contender.BARNABAS, Contender.RELEASE)).contenders())
+                .containsExactly(Contender.BARNABAS, Contender.RELEASE);
+    }
+
+    @Test
     void usersSeeTwentyRowsAtMostAndThoseWithDefaultsFirst() {
         assertThat(PublishedRows.names())
                 .hasSizeLessThanOrEqualTo(20)
@@ -64,7 +73,7 @@ class RowsTest {
                         Duration.ofSeconds(15),
                         Duration.ofSeconds(60),
                         Duration.ofSeconds(60),
-                        List.of(Contender.values()),
+                        List.of(Contender.BARNABAS, Contender.KAFKA, Contender.KAFKA_TUNED),
                         Path.of("target/comparison")));
     }
 

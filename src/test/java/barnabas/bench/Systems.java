@@ -2,6 +2,8 @@ package barnabas.bench;
 
 import barnabas.bench.figures.Contender;
 import barnabas.it.cluster.Cluster;
+import barnabas.it.upgrade.Version;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -80,6 +82,11 @@ public record Systems(int brokers, String heap, Flush flush, Map<String, String>
         return new Systems(brokers, heap, flush, kafka, true);
     }
 
+    /** The same with another heap for each broker. */
+    Systems withHeap(String size) {
+        return new Systems(brokers, "-Xms" + size + " -Xmx" + size, flush, kafka, encrypted);
+    }
+
     /** Barnabas, and the configuration of Apache Kafka that is faster on two processors. */
     List<Contender> contenders() {
         return List.of(Contender.BARNABAS, brokers == 1 ? Contender.KAFKA : Contender.KAFKA_TUNED);
@@ -91,10 +98,15 @@ public record Systems(int brokers, String heap, Flush flush, Map<String, String>
 
     /** Creates empty brokers of a contender, and does not start them. */
     public Cluster cluster(Contender contender) throws Exception {
-        if (contender == Contender.BARNABAS) {
-            return encrypted
+        if (!contender.isKafka()) {
+            Cluster cluster = encrypted
                     ? Cluster.encryptedBarnabas(brokers, heap, barnabas())
                     : Cluster.barnabas(brokers, heap, barnabas());
+            if (contender == Contender.RELEASE) {
+                Path release = Version.release(Contender.RELEASE_VERSION).distribution();
+                cluster.nodes().forEach(node -> cluster.broker(node.id()).from(release));
+            }
+            return cluster;
         }
         Map<String, String> settings = new HashMap<>(KAFKA_ALWAYS);
         settings.putAll(shareGroups());

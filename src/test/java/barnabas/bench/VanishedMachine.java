@@ -1,6 +1,5 @@
 package barnabas.bench;
 
-import barnabas.bench.figures.Contender;
 import barnabas.bench.figures.Figure;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.VanishingMachines;
@@ -24,7 +23,11 @@ record VanishedMachine(String client) implements Exercise {
     @Override
     public Outcome turn(Bout bout) throws Exception {
         Cluster cluster =
-                bout.contender() == Contender.BARNABAS ? VanishingMachines.barnabas(true) : VanishingMachines.kafka();
+                switch (bout.contender()) {
+                    case BARNABAS -> VanishingMachines.barnabas(true);
+                    case KAFKA, KAFKA_TUNED -> VanishingMachines.kafka();
+                    case RELEASE -> throw new IllegalArgumentException("the release lacks this row's setting");
+                };
         try (VanishingMachines machines = new VanishingMachines(cluster, client)) {
             machines.start(bout.scratch());
             long waitMs = machines.vanish(VanishingMachines.OTHER, WAIT_MAX).get(client);

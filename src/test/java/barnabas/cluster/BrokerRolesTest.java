@@ -9,9 +9,15 @@ import org.junit.jupiter.api.Test;
 class BrokerRolesTest {
     @Test
     void aBrokerIsKnownByItsRole() {
-        List<String> roles = BrokerRoles.of(new BrokerId(7), 25521, 1_798_000_000_000L);
+        List<String> roles = BrokerRoles.of(new BrokerId(7), 25521, 1_798_000_000_000L, 16_384);
         assertThat(roles)
-                .containsExactlyInAnyOrder("broker-7", "replication-25521", "features-5", "incarnation-1798000000000");
+                .containsExactlyInAnyOrder(
+                        "broker-7",
+                        "replication-25521",
+                        "features-5",
+                        "incarnation-1798000000000",
+                        "replicas-max-16384");
+        assertThat(BrokerRoles.replicasMax(roles)).hasValue(16_384);
         assertThat(BrokerRoles.incarnation(roles)).hasValue(1_798_000_000_000L);
         assertThat(BrokerRoles.broker(roles)).contains(new BrokerId(7));
     }

@@ -216,6 +216,36 @@ class FollowerTest {
         assertThat(bench.sent(Message.VoteRequest.class)).isNotEmpty();
     }
 
+    /** The second voter of a partition that has never had a leader. Its first second has passed. */
+    private static Bench secondVoterOfNewPartition() {
+        Bench bench = Bench.open(new Membership(List.of(TWO, ONE, THREE)), LogIntegrity.SOUND, 0);
+        bench.links.alive.addAll(List.of(TWO.broker(), THREE.broker()));
+        bench.nowMs += 1000;
+        bench.on(new Input.Tick());
+        return bench;
+    }
+
+    @Test
+    void leavesTheFirstElectionToTheFirstVoterForTwoSeconds() {
+        Bench bench = secondVoterOfNewPartition();
+        bench.nowMs += 1999;
+        assertThat(bench.on(new Input.Tick()).wakeAtMs()).isEqualTo(bench.nowMs + 1);
+        assertThat(bench.sent(Message.VoteRequest.class)).isEmpty();
+
+        bench.nowMs += 1;
+        bench.nowMs = bench.on(new Input.Tick()).wakeAtMs();
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.VoteRequest.class)).hasSize(2);
+    }
+
+    @Test
+    void doesNotLeaveTheFirstElectionToADeadVoter() {
+        Bench bench = secondVoterOfNewPartition();
+        bench.links.alive.remove(TWO.broker());
+        bench.on(new Input.Tick());
+        assertThat(bench.sent(Message.VoteRequest.class)).isNotEmpty();
+    }
+
     @Test
     void becomesACandidateWhenItRefusesOneThatIsBehind() {
         Bench bench = Bench.follower(0, 1, 2);

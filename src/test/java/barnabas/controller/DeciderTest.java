@@ -36,7 +36,7 @@ class DeciderTest {
                 Map.of(),
                 broker -> OptionalInt.of(supported),
                 Events.NONE);
-        new Decider(settings, new Placement(broker -> true, new Random(1)))
+        new Decider(settings, new Placement(broker -> true, broker -> Integer.MAX_VALUE, new Random(1)))
                 .decide(image, request)
                 .records()
                 .forEach(record -> image = image.replay(record));

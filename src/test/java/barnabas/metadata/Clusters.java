@@ -74,7 +74,7 @@ public final class Clusters {
 
     /** All brokers are online. */
     static Placement placement(long seed) {
-        return new Placement(broker -> true, new Random(seed));
+        return new Placement(broker -> true, broker -> Integer.MAX_VALUE, new Random(seed));
     }
 
     static TopicCreation creation(MetadataImage image) {

@@ -23,7 +23,8 @@ class NewTopicsAreEvenTest {
         }
         List<Integer> uneven = new ArrayList<>();
         for (int seed = 0; seed < 100; seed++) {
-            Map<BrokerId, Long> replicas = new ReplicaPlacer(image, new Placement(broker -> true, new Random(seed)))
+            Map<BrokerId, Long> replicas = new ReplicaPlacer(
+                            image, new Placement(broker -> true, broker -> Integer.MAX_VALUE, new Random(seed)))
                     .place(List.of(), 18, 3).stream()
                             .flatMap(partition -> partition.replicas().stream())
                             .collect(Collectors.groupingBy(broker -> broker, Collectors.counting()));

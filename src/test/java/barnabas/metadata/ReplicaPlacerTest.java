@@ -73,14 +73,14 @@ class ReplicaPlacerTest {
 
     @Test
     void anOfflineBrokerGetsNoReplicasWhileThereAreEnoughOthers() {
-        Placement placement = new Placement(broker -> broker.value() != 2, new Random(1));
+        Placement placement = new Placement(broker -> broker.value() != 2, broker -> Integer.MAX_VALUE, new Random(1));
         assertThat(place(image(racks(4, 2)), placement, 3, 30))
                 .allSatisfy(replicas -> assertThat(replicas).doesNotContain(new BrokerId(2)));
     }
 
     @Test
     void anOfflineBrokerIsTheLastChoiceAndNotThePreferredLeader() {
-        Placement placement = new Placement(broker -> broker.value() != 2, new Random(1));
+        Placement placement = new Placement(broker -> broker.value() != 2, broker -> Integer.MAX_VALUE, new Random(1));
         assertThat(place(image(racks(3, 3)), placement, 3, 30))
                 .allSatisfy(replicas -> assertThat(replicas).hasSize(3).last().isEqualTo(new BrokerId(2)));
     }
@@ -129,7 +129,7 @@ class ReplicaPlacerTest {
         BrokerId two = new BrokerId(2);
 
         assertThat(place(image, Clusters.placement(1), 3, 30)).allMatch(replicas -> replicas.indexOf(two) > 0);
-        assertThat(place(image, new Placement(two::equals, new Random(1)), 3, 30))
+        assertThat(place(image, new Placement(two::equals, broker -> Integer.MAX_VALUE, new Random(1)), 3, 30))
                 .allMatch(replicas -> replicas.indexOf(two) == 0);
     }
 

@@ -15,7 +15,7 @@ class InSyncTest {
     private static final BrokerId SELF = new BrokerId(1);
     private static final ReplicaId TWO = new ReplicaId(new BrokerId(2), new UUID(2, 2));
 
-    private final InSync watch = new InSync(SELF, 0, 100);
+    private final InSync watch = new InSync(SELF, 100);
 
     private Set<BrokerId> look(long nowMs, long end, long match, boolean inTouch) {
         return watch.update(nowMs, end, List.of(new FollowerStatus(TWO, match, inTouch)));
@@ -37,10 +37,16 @@ class InSyncTest {
 
     @Test
     void aFollowerThatIsBehindForTenSecondsIsNoLongerInSync() {
-        look(0, 100, 100, true);
+        look(0, 200, 100, true);
         assertThat(look(9_000, 300, 150, true)).contains(TWO.broker());
         assertThat(look(InSync.BEHIND_MAX_MS, 400, 150, true)).containsExactly(SELF);
         assertThat(look(InSync.BEHIND_MAX_MS + 100, 400, 400, true)).contains(TWO.broker());
+    }
+
+    @Test
+    void aFollowerStaysInSyncWhenAQuietPartitionGetsARecord() {
+        look(0, 100, 100, true);
+        assertThat(look(3 * InSync.BEHIND_MAX_MS, 101, 100, true)).contains(TWO.broker());
     }
 
     @Test

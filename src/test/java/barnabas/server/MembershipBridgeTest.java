@@ -88,8 +88,8 @@ class MembershipBridgeTest {
 
     @Test
     void linksLearnTheAddressOfABrokerAndFenceItWhenItIsDown() {
-        ActorTestKit here = ActorTestKit.create("test", member(BrokerRoles.of(ONE, 777, 11)));
-        ActorTestKit there = ActorTestKit.create("test", member(BrokerRoles.of(TWO, 888, 22)));
+        ActorTestKit here = ActorTestKit.create("test", member(BrokerRoles.of(ONE, 777, 11, 100)));
+        ActorTestKit there = ActorTestKit.create("test", member(BrokerRoles.of(TWO, 888, 22, 100)));
         Told links = new Told();
         try (DataDirectory directory = DataDirectory.open(dir.resolve("data"), ONE, Optional.empty())) {
             KnownPeers kept = new KnownPeers(directory);

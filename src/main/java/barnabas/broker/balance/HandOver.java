@@ -31,9 +31,10 @@ public final class HandOver {
     private static final long ACTIVE_WINDOW_MS = 1000;
     /** The least number of partitions with active producers that are handed over in one wave. */
     private static final int WAVE_SIZE_MIN = 16;
-    /** The most waves. With more partitions the waves get larger. */
-    private static final int WAVES_MAX = 10;
-    /** The longest duration of one wave. {@link #WAVES_MAX} waves may use up the time that a stopping broker has. */
+    /**
+     * The longest duration of one wave. The waves are as small as the time of the stopping broker allows, because the
+     * other partitions need the processors too.
+     */
     private static final Duration WAVE_MAX = Duration.ofMillis(100);
     /** The pause in which producers connect to the new leaders. */
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
@@ -85,17 +86,17 @@ public final class HandOver {
                 (nowMs - replica.producedMs() < ACTIVE_WINDOW_MS ? writtenTo : rest).add(replica);
             }
         }
-        return handOverInWaves(writtenTo)
+        return handOverInWaves(writtenTo, Math.max(1, (int) most.dividedBy(WAVE_MAX)))
                 .thenCompose(done -> handOverInTurns(rest))
                 .completeOnTimeout(null, most.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(done -> handedOver.get());
     }
 
-    private CompletableFuture<Void> handOverInWaves(Queue<Replica> left) {
+    private CompletableFuture<Void> handOverInWaves(Queue<Replica> left, int wavesMax) {
         if (left.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        int together = Math.max(WAVE_SIZE_MIN, (left.size() + WAVES_MAX - 1) / WAVES_MAX);
+        int together = Math.max(WAVE_SIZE_MIN, (left.size() + wavesMax - 1) / wavesMax);
         return runWaves(left, together).thenCompose(done -> pause());
     }
 

@@ -10,6 +10,7 @@ import barnabas.gateway.ChangeQuota;
 import barnabas.gateway.LeaderWaits;
 import barnabas.gateway.Referral;
 import barnabas.gateway.Reply;
+import barnabas.logging.LogThrottle;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.NewTopic;
@@ -33,12 +34,16 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Answers Metadata with brokers, topics and leaders. It creates a topic that is requested by name and does not exist,
  * if the client, its quota and the configuration allow it.
  */
 public final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataResponseData> {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataHandler.class);
+
     private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(5);
     /** Short, because later responses on the connection have to wait for this one. */
     private static final Duration FIRST_LEADER_TIMEOUT = Duration.ofMillis(500);
@@ -59,6 +64,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private final SharedCatchUp catchUp;
     private final boolean autoCreate;
     private final Executor largeResponses;
+    /** One line a minute, because clients ask again many times a second. */
+    private final LogThrottle<Errors> refusals = new LogThrottle<>(60_000, 1);
+
     private final long startedNanos = System.nanoTime();
 
     public MetadataHandler(
@@ -119,8 +127,21 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 .onBehalfOf(requester)
                 .createTopics(missing, false, CREATE_TIMEOUT)
                 .thenApply(quota::onOutcome)
+                .thenApply(this::warnOfLimits)
                 .thenCompose(created -> leaderWaits.await(created, CREATE_TIMEOUT))
                 .thenApply(done -> metadata.image());
+    }
+
+    /** A Metadata response has no place for the reason, so the client only sees that the topic stays unknown. */
+    private List<CreatedTopic> warnOfLimits(List<CreatedTopic> topics) {
+        for (CreatedTopic topic : topics) {
+            Outcome outcome = topic.outcome();
+            if (outcome.error() == Errors.POLICY_VIOLATION
+                    && refusals.tryAdmit(outcome.error(), System.currentTimeMillis())) {
+                LOG.warn("topic={} is not created automatically: {}", topic.name(), outcome.message());
+            }
+        }
+        return topics;
     }
 
     private void send(

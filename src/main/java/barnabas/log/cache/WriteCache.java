@@ -22,6 +22,9 @@ public final class WriteCache {
     /** A segment without an append is written out at this tick, so within a second (rule V3). */
     private static final int QUIET_TICKS = 4;
 
+    /** While the cache is nearly full, a segment is written out with this part of the usual amount (rule V3). */
+    private static final int EARLY_WRITE_DIVISOR = 8;
+
     private static final Logger LOG = LoggerFactory.getLogger(WriteCache.class);
 
     /**
@@ -33,7 +36,7 @@ public final class WriteCache {
      */
     public record Limits(int chunkBytes, int appendBytes, int writeBytes, long totalBytes) {
         public static Limits forHeap(long heapBytes) {
-            return new Limits(64 << 10, 128 << 10, 512 << 10, Math.min(heapBytes / 8, 128 << 20));
+            return new Limits(8 << 10, 128 << 10, 512 << 10, Math.min(heapBytes / 8, 128 << 20));
         }
     }
 
@@ -99,7 +102,8 @@ public final class WriteCache {
     }
 
     boolean isDue(long cachedBytes) {
-        return cachedBytes >= limits.writeBytes() || pool.isThreeQuartersFull();
+        return cachedBytes >= limits.writeBytes()
+                || (cachedBytes >= limits.writeBytes() / EARLY_WRITE_DIVISOR && pool.isThreeQuartersFull());
     }
 
     void queue(CachedSegment segment) {

@@ -55,7 +55,11 @@ public final class AkkaSettings {
         Map<String, Object> derived = new HashMap<>();
         derived.put(
                 "akka.cluster.roles",
-                BrokerRoles.of(node.brokerId(), node.replication().port(), System.currentTimeMillis()));
+                BrokerRoles.of(
+                        node.brokerId(),
+                        node.replication().port(),
+                        System.currentTimeMillis(),
+                        node.limits().replicas()));
         derived.put("akka.remote.artery.canonical.hostname", node.cluster().host());
         derived.put("akka.remote.artery.canonical.port", node.cluster().port());
         // ClusterPort binds the address for other brokers, and passes their connections on to this one.

@@ -174,7 +174,8 @@ public record NodeConfig(
             Duration authenticationTimeout,
             long producerBytes,
             int producersPerPartition,
-            Duration producerAge) {}
+            Duration producerAge,
+            int replicas) {}
 
     /** Reads {@code file} over the defaults, or the defaults alone if it is null. Throws a {@link ConfigException}. */
     public static NodeConfig load(@Nullable Path file) {

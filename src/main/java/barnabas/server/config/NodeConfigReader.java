@@ -56,6 +56,9 @@ import java.util.stream.Stream;
  * @param node the section {@code barnabas}, resolved and without unknown settings
  */
 record NodeConfigReader(Config node) {
+    /** A replica takes less than a third of this. The rest of the heap is for requests, producers and caches. */
+    private static final int HEAP_BYTES_PER_REPLICA = 64 << 10;
+
     private static final String DISCOVERY =
             "akka.management.cluster.bootstrap.contact-point-discovery.discovery-method";
 
@@ -385,6 +388,7 @@ record NodeConfigReader(Config node) {
         long inflight = read(LimitRows.INFLIGHT_BYTES);
         long producers = read(LimitRows.PRODUCER_BYTES);
         int producersMax = read(LimitRows.PRODUCERS_PER_PARTITION);
+        int replicas = read(LimitRows.REPLICAS);
         return new Limits(
                 read(LimitRows.REQUEST_BYTES),
                 read(LimitRows.BATCH_BYTES),
@@ -397,7 +401,8 @@ record NodeConfigReader(Config node) {
                 read(LimitRows.AUTHENTICATION_TIMEOUT),
                 producers == 0 ? Runtime.getRuntime().maxMemory() / 8 : producers,
                 producersMax == 0 ? Integer.MAX_VALUE : producersMax,
-                read(LimitRows.PRODUCER_AGE));
+                read(LimitRows.PRODUCER_AGE),
+                replicas == 0 ? (int) (Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_REPLICA) : replicas);
     }
 
     private Endpoint endpoint(Setting<String> host, Setting<Integer> port) {

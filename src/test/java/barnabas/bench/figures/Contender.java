@@ -6,7 +6,11 @@ public enum Contender {
     /** With its default settings. */
     KAFKA("Apache Kafka"),
     /** With as many threads as the machine has processors. */
-    KAFKA_TUNED("Apache Kafka, tuned");
+    KAFKA_TUNED("Apache Kafka, tuned"),
+    /** The newest release of Barnabas. It takes part in any row, but only if the options name it. */
+    RELEASE("Barnabas " + Contender.RELEASE_VERSION);
+
+    public static final String RELEASE_VERSION = "0.2.0";
 
     private final String label;
 
@@ -16,5 +20,9 @@ public enum Contender {
 
     public String label() {
         return label;
+    }
+
+    public boolean isKafka() {
+        return this == KAFKA || this == KAFKA_TUNED;
     }
 }

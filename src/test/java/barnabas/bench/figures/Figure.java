@@ -31,6 +31,13 @@ public enum Figure {
     THREADS("threads", "", false),
     IDLE_CPU("idle CPU", "% of a core", false),
     ALL_LED("created and all led", "ms", false),
+    /** From creating the topics until each partition has acknowledged a record. */
+    FIRST_ROUND("creation and first round", "ms", false),
+    CALM_ROUND("calm round", "ms", false),
+    ROUND_AFTER_KILL("round after a kill", "ms", false),
+    ROUND_DURING_STOP("longest round during a planned stop", "ms", false),
+    /** From the launch of a killed broker until all its replicas are in sync. */
+    IN_SYNC("restart until all is in sync", "ms", false),
     /** Full TLS handshakes with certificates on both sides, for each second of the brokers' CPU time. */
     HANDSHAKES("handshakes", "/CPU-s", true),
     /** Objects on the heap after a collection. */

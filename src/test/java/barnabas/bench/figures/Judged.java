@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * The result for one goal.
  *
- * @param peer the better of the two Apache Kafkas, which counts; empty if none was measured
+ * @param peer the better of the two Apache Kafkas, or the release if the goal says so; empty if none was measured
  * @param spread the spread of the pairs' ratios, or of Barnabas's own figures; empty if there are none
  */
 public record Judged(Goal goal, Optional<Contender> peer, Optional<Spread> spread, Verdict verdict) {
@@ -25,7 +25,9 @@ public record Judged(Goal goal, Optional<Contender> peer, Optional<Spread> sprea
 
     /** Judges a goal by the trials that count. */
     public static Judged of(Goal goal, List<Trial> trials) {
-        Optional<Contender> peer = better(goal.figure(), trials);
+        Optional<Contender> peer = goal.divisor() == Goal.Divisor.RELEASE
+                ? median(trials, Contender.RELEASE, goal.figure()).map(measured -> Contender.RELEASE)
+                : better(goal.figure(), trials);
         List<Double> samples = goal.isRatio()
                 ? peer.map(better -> ratios(goal.figure(), trials, better)).orElse(List.of())
                 : trials.stream()

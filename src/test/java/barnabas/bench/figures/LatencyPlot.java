@@ -25,8 +25,15 @@ final class LatencyPlot {
 
     private static final int POINTS = 120;
     private static final String GRAY = "#cccccc";
-    private static final Map<Contender, String> COLORS = new EnumMap<>(
-            Map.of(Contender.BARNABAS, "#1f5fa8", Contender.KAFKA, "#c0392b", Contender.KAFKA_TUNED, "#e08e79"));
+    private static final Map<Contender, String> COLORS = new EnumMap<>(Map.of(
+            Contender.BARNABAS,
+            "#1f5fa8",
+            Contender.KAFKA,
+            "#c0392b",
+            Contender.KAFKA_TUNED,
+            "#e08e79",
+            Contender.RELEASE,
+            "#8fb3dc"));
 
     private record Percentile(double inverseShareAbove, String label) {}
 

@@ -86,14 +86,19 @@ public record Report(Map<Entry, List<Trial>> trials) {
                 Cells.name(goal.figure()),
                 ours.map(Cells::number).orElse(""),
                 theirs.map(Cells::number).orElse("")
-                        + judged.peer()
-                                .filter(Contender.KAFKA_TUNED::equals)
-                                .map(tuned -> " (tuned)")
-                                .orElse(""),
+                        + judged.peer().map(Report::remark).orElse(""),
                 judged.spread().map(spread -> told(spread, goal)).orElse(""),
                 Cells.number(goal.must()),
                 Cells.number(goal.aim()),
                 judged.verdict().label());
+    }
+
+    private static String remark(Contender peer) {
+        return switch (peer) {
+            case KAFKA_TUNED -> " (tuned)";
+            case RELEASE -> " (" + peer.label() + ")";
+            case BARNABAS, KAFKA -> "";
+        };
     }
 
     private static String told(Spread spread, Goal goal) {

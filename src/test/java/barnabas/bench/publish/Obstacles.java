@@ -1,6 +1,5 @@
 package barnabas.bench.publish;
 
-import barnabas.bench.figures.Contender;
 import barnabas.bench.figures.Trial;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +27,8 @@ final class Obstacles {
 
     private static List<String> ofRow(Subject.Line line, List<Trial> trials) {
         String row = "row " + line.row();
-        long pairs = trials.stream()
-                .filter(trial -> trial.contender() != Contender.BARNABAS)
-                .count();
+        long pairs =
+                trials.stream().filter(trial -> trial.contender().isKafka()).count();
         if (pairs < PAIRS) {
             return List.of(row + " has " + pairs + " of " + PAIRS + " pairs");
         }

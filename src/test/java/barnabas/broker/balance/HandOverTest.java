@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a stopping broker hands over its leaderships. */
 class HandOverTest {
@@ -91,13 +93,14 @@ class HandOverTest {
         assertThat(count.get(10, TimeUnit.SECONDS)).isEqualTo(3);
     }
 
-    @Test
-    void ofManyBusyPartitionsATenthIsHandedOverAtATime() {
+    @ParameterizedTest
+    @CsvSource({"1, 100", "4, 25"})
+    void theWavesOfManyBusyPartitionsAreAsSmallAsTheTimeAllows(int seconds, int waveSize) {
         List<Replica> replicas = new ArrayList<>();
         IntStream.range(0, 1000).forEach(i -> replicas.add(replica(true, NOW)));
-        handOver(replicas, LONG, LONG);
-        for (int wave = 1; wave <= 10; wave++) {
-            assertThat(begun).hasSize(wave * 100);
+        new HandOver(gate, replica -> null, LONG, LONG).handOverAll(replicas, NOW, Duration.ofSeconds(seconds));
+        for (int wave = 1; wave <= 1000 / waveSize; wave++) {
+            assertThat(begun).hasSize(wave * waveSize);
             assertThat(gateIsOpen()).isFalse();
             List.copyOf(begun).forEach(outcome -> outcome.complete(Errors.NONE));
         }

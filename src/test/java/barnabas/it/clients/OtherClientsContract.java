@@ -79,7 +79,7 @@ abstract class OtherClientsContract {
                 trial.start(library, topicOf(library, situation, run), folder);
             }
             trial.sendFirstRecords();
-            sendFurtherRecords(situation, trial);
+            sendFurtherRecords(situation, run, trial);
             check(situation, trial.results());
         } finally {
             cluster.startStopped();
@@ -105,7 +105,7 @@ abstract class OtherClientsContract {
                 .isEmpty();
     }
 
-    private void sendFurtherRecords(Situation situation, Trial trial) throws Exception {
+    private void sendFurtherRecords(Situation situation, int run, Trial trial) throws Exception {
         switch (situation) {
             case FORGOTTEN_PRODUCER -> {
                 cluster.configureAllBrokers(Map.of(PRODUCER_AGE, "1000"));
@@ -133,6 +133,12 @@ abstract class OtherClientsContract {
                 trial.beginFurtherRecords();
                 for (int partition = 0; partition < PARTITIONS; partition++) {
                     handOver(partition);
+                }
+            }
+            case STOPPED_LEADER -> {
+                try (BusyPartitions busy = BusyPartitions.start(cluster, "busy-" + run)) {
+                    trial.beginFurtherRecords();
+                    cluster.node(1).terminate();
                 }
             }
             case KILLED_LEADER -> {

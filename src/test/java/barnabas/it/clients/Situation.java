@@ -11,12 +11,14 @@ enum Situation {
     TOPIC_CREATED_AGAIN,
     ADDED_PARTITIONS,
     HAND_OVER,
+    /** A broker that leads hundreds of busy partitions gets SIGTERM, and hands them over in waves. */
+    STOPPED_LEADER,
     KILLED_LEADER,
     /** A leader answers nothing and resets no connection, until its machine comes back without it. */
     VANISHED_MACHINE;
 
     boolean losesBroker() {
-        return this == KILLED_LEADER || this == VANISHED_MACHINE;
+        return this == STOPPED_LEADER || this == KILLED_LEADER || this == VANISHED_MACHINE;
     }
 
     long recordAgeMs() {

@@ -1,0 +1,39 @@
+package barnabas.server;
+
+import java.time.Duration;
+
+/**
+ * How long a stopping broker may take (rule F5). The process ends within five seconds of SIGTERM, and within nine if it
+ * has thousands of replicas. Docker and our systemd unit kill it after ten.
+ *
+ * @param extra the time that a broker with many replicas has beyond the five seconds
+ */
+record StopTimes(Duration extra) {
+    private static final int REPLICAS_WITHOUT_EXTRA = 300;
+    private static final Duration EXTRA_PER_REPLICA = Duration.ofMillis(2);
+    private static final Duration EXTRA_MAX = Duration.ofSeconds(4);
+
+    static StopTimes forReplicas(int replicas) {
+        Duration extra = EXTRA_PER_REPLICA.multipliedBy(Math.max(0, replicas - REPLICAS_WITHOUT_EXTRA));
+        return new StopTimes(extra.compareTo(EXTRA_MAX) < 0 ? extra : EXTRA_MAX);
+    }
+
+    /** The next leader of one partition takes over within some tens of milliseconds, or it is dead. */
+    Duration handOver() {
+        return Duration.ofSeconds(1).plus(extra.multipliedBy(3).dividedBy(4));
+    }
+
+    /** For closing the logs. A disk that does not respond must not keep the broker out of its cluster. */
+    Duration close() {
+        return Duration.ofSeconds(4).plus(extra);
+    }
+
+    /** For all that the broker's actors do. */
+    Duration actors() {
+        return Duration.ofMillis(4500).plus(extra);
+    }
+
+    Duration process() {
+        return Duration.ofMillis(4800).plus(extra);
+    }
+}
