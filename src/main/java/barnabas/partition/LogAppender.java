@@ -37,12 +37,6 @@ final class LogAppender {
      */
     static final long CHECKPOINT_BATCHES = 50_000;
 
-    /** A clean stop keeps no checkpoint for less than this, because reading it again costs less than two flushes. */
-    static final long FINAL_CHECKPOINT_BYTES = 64 * 1024;
-
-    /** The same for the number of batches, which includes those that were read at the start. */
-    static final long FINAL_CHECKPOINT_BATCHES = 100;
-
     /**
      * The segments are flushed in the background after this much was written, at the latest. That is with {@code flush
      * = os}, or if the paced flushes are behind (rule V8). An append may have to wait for a flush, which is long if it
@@ -346,10 +340,6 @@ final class LogAppender {
             dueCheckpoint = null;
             storage.checkpoint(open, due);
         }
-    }
-
-    boolean needsFinalCheckpoint() {
-        return bytesSinceCheckpoint >= FINAL_CHECKPOINT_BYTES || batchesSinceCheckpoint >= FINAL_CHECKPOINT_BATCHES;
     }
 
     /** The state at the end of the log, which must be idle. */

@@ -168,9 +168,9 @@ final class RaftDriver {
         return appender.isIdle();
     }
 
-    /** The state at the end of the log; none if not all of it is committed, or if it is not worth a file (rule L9). */
+    /** The state at the end of the log; none if not all of it is committed (rule L9). */
     Optional<Checkpoint> finalCheckpoint() {
-        return appender.end().endOffset() <= highWatermark() && appender.needsFinalCheckpoint()
+        return appender.end().endOffset() <= highWatermark()
                 ? Optional.of(appender.finalCheckpoint())
                 : Optional.empty();
     }

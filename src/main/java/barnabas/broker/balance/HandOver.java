@@ -31,10 +31,7 @@ public final class HandOver {
     private static final long ACTIVE_WINDOW_MS = 1000;
     /** The least number of partitions with active producers that are handed over in one wave. */
     private static final int WAVE_SIZE_MIN = 16;
-    /**
-     * The longest duration of one wave. The waves are as small as the time of the stopping broker allows, because the
-     * other partitions need the processors too.
-     */
+    /** The longest duration of one wave. */
     private static final Duration WAVE_MAX = Duration.ofMillis(100);
     /** The pause in which producers connect to the new leaders. */
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
@@ -86,10 +83,18 @@ public final class HandOver {
                 (nowMs - replica.producedMs() < ACTIVE_WINDOW_MS ? writtenTo : rest).add(replica);
             }
         }
-        return handOverInWaves(writtenTo, Math.max(1, (int) most.dividedBy(WAVE_MAX)))
+        return handOverInWaves(writtenTo, wavesWithin(most))
                 .thenCompose(done -> handOverInTurns(rest))
                 .completeOnTimeout(null, most.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(done -> handedOver.get());
+    }
+
+    /**
+     * The waves are as many and as small as the time allows, because the other partitions need the processors too. A
+     * quarter of the time is left for the partitions without active producers.
+     */
+    private static int wavesWithin(Duration most) {
+        return Math.max(1, (int) most.dividedBy(WAVE_MAX) * 3 / 4);
     }
 
     private CompletableFuture<Void> handOverInWaves(Queue<Replica> left, int wavesMax) {

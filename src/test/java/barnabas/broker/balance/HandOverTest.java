@@ -94,12 +94,12 @@ class HandOverTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 100", "4, 25"})
+    @CsvSource({"1, 120", "4, 28"})
     void theWavesOfManyBusyPartitionsAreAsSmallAsTheTimeAllows(int seconds, int waveSize) {
         List<Replica> replicas = new ArrayList<>();
-        IntStream.range(0, 1000).forEach(i -> replicas.add(replica(true, NOW)));
+        IntStream.range(0, 840).forEach(i -> replicas.add(replica(true, NOW)));
         new HandOver(gate, replica -> null, LONG, LONG).handOverAll(replicas, NOW, Duration.ofSeconds(seconds));
-        for (int wave = 1; wave <= 1000 / waveSize; wave++) {
+        for (int wave = 1; wave <= 840 / waveSize; wave++) {
             assertThat(begun).hasSize(wave * waveSize);
             assertThat(gateIsOpen()).isFalse();
             List.copyOf(begun).forEach(outcome -> outcome.complete(Errors.NONE));
