@@ -23,7 +23,7 @@ spec:
       # Otherwise Kubernetes sets variables for each Service of the namespace. A Service named barnabas-kafka would set
       # BARNABAS_KAFKA_PORT.
       enableServiceLinks: false
-      # After SIGTERM, a broker needs up to five seconds to hand over its leaderships and to flush its logs.
+      # After SIGTERM, a broker needs up to nine seconds to hand over its leaderships and to flush its logs.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true

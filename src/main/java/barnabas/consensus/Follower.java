@@ -244,8 +244,8 @@ final class Follower extends Role {
     }
 
     /**
-     * T5: brokers that start thousands of new replicas get seconds apart. With the usual turns, the fastest broker would
-     * try all elections in vain, then win too many, and have to hand them over.
+     * T5: brokers open thousands of new replicas at different speeds, so {@code staggerMs} is too short. The fastest
+     * broker would try all elections in vain, then win too many, and have to hand them over.
      */
     private boolean leavesFirstElectionToOthers() {
         return state.term() == 0 && state.nowMs() < state.firstTurnEndMs() && rank() > 0;

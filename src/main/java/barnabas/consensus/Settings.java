@@ -6,7 +6,7 @@ package barnabas.consensus;
  * @param electionTimeoutMs a broker that is silent for this long counts as dead (rule T4)
  * @param leaseMs how long a lease lasts after the leader sent a ping that was echoed: 0.8 election timeouts (rule T2)
  * @param staggerMs how much later than the voter before it a live voter becomes a candidate (rule T5)
- * @param firstTurnMs how long the voters of a new partition leave its first election to the first one (rule T5)
+ * @param firstTurnMs how long the first election of a new partition is left to its first live voter (rule T5)
  * @param retryMinMs shortest pause before another attempt (rule T5)
  * @param retryMaxMs longest pause before another attempt. It is doubled after attempts that were not answered
  * @param voteHoldMs how much longer a voter waits after it has voted for another candidate, because votes have to be

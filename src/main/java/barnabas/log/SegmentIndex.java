@@ -84,7 +84,7 @@ final class SegmentIndex {
      */
     void spill() {
         if (!times.hasRowsInMemory() && !offsets.hasRowsInMemory()) {
-            return; // or else the next flush would create and flush two empty files
+            return; // spilling nothing would make the next flush create two empty files
         }
         // Timestamps first, because a row of offsets implies that the timestamps up to it are there.
         if (times.spillIfPossible()) {

@@ -17,8 +17,9 @@ import org.apache.kafka.common.protocol.Errors;
  * Places the replicas of new partitions on brokers. A topic's preferred leaders are spread evenly over the brokers that
  * may lead. The replicas of a partition are spread evenly over the {@link Racks}. As far as the racks allow, a topic's
  * replicas are spread evenly over brokers. What the brokers have of all topics breaks ties (rule W16). Draining brokers
- * are never used (rule W9), and offline brokers only if there are not enough others. Beyond that, which brokers share
- * partitions is random, so that the load of a dead broker is spread over the others.
+ * are never used (rule W9), and offline brokers only if there are not enough others. The same holds for brokers at their
+ * limit of replicas, unless the racks need them. Beyond that, which brokers share partitions is random, so that the load
+ * of a dead broker is spread over the others.
  *
  * <p>Kafka's StripedReplicaPlacer has the same aims. This class also balances racks of different sizes.
  */
@@ -28,6 +29,7 @@ final class ReplicaPlacer {
     private final Racks racks;
     private final List<BrokerId> brokers;
     private final Set<BrokerId> offline;
+    private final Map<BrokerId, Integer> replicasMax;
     private final Random random;
     private final Counts ofAll;
 
@@ -66,6 +68,8 @@ final class ReplicaPlacer {
         this.racks = Racks.of(image);
         this.brokers = new ArrayList<>(policy.usable(image));
         this.offline = brokers.stream().filter(placement.alive().negate()).collect(Collectors.toUnmodifiableSet());
+        this.replicasMax =
+                brokers.stream().collect(Collectors.toMap(broker -> broker, placement.replicasMax()::applyAsInt));
         this.random = placement.random();
         this.ofAll = new Counts(image.index().leaders(), image.index().replicas());
     }
@@ -122,6 +126,7 @@ final class ReplicaPlacer {
                 brokers,
                 onlineFirst()
                         .thenComparing(broker -> !policy.mayLead(broker))
+                        .thenComparing(this::isFull)
                         .thenComparingInt(ofTopic::leaders)
                         .thenComparingInt(ofTopic::replicas)
                         .thenComparingInt(ofAll::replicas)
@@ -134,10 +139,15 @@ final class ReplicaPlacer {
         return brokers.stream()
                 .filter(broker -> !placed.contains(broker))
                 .min(onlineFirst()
-                        .thenComparing(racks.preference(placed, ofTopic::replicas))
+                        .thenComparing(racks.preference(
+                                placed, broker -> isFull(broker) ? Integer.MAX_VALUE : ofTopic.replicas(broker)))
                         .thenComparingInt(broker -> -leadsLater.getOrDefault(broker, 0))
                         .thenComparingInt(ofAll::replicas))
                 .orElseThrow();
+    }
+
+    private boolean isFull(BrokerId broker) {
+        return ofAll.replicas(broker) >= replicasMax.getOrDefault(broker, Integer.MAX_VALUE);
     }
 
     private Comparator<BrokerId> onlineFirst() {

@@ -17,8 +17,8 @@ final class InSyncAnnouncer {
     /** Under load, the followers are looked at this often. */
     private static final long CHECK_MS = 100;
 
-    /** The timer for a partition that gets no more input, after a follower has caught up. */
-    private static final Duration CHECK_AGAIN = Duration.ofMillis(200);
+    /** After the reply of a follower that is not in sync. The partition may get no further input. */
+    private static final Duration CHECK_AFTER_REPLY = Duration.ofMillis(200);
 
     private final BrokerId self;
     private final RaftLink link;
@@ -71,7 +71,7 @@ final class InSyncAnnouncer {
     void onReply(BrokerId follower) {
         if (inSync != null && !checkScheduled && !announced.contains(follower)) {
             checkScheduled = true;
-            mailbox.startTimer(RaftCommand.Tick.CHECK_IN_SYNC, CHECK_AGAIN);
+            mailbox.startTimer(RaftCommand.Tick.CHECK_IN_SYNC, CHECK_AFTER_REPLY);
         }
     }
 

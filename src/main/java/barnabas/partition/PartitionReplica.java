@@ -72,7 +72,7 @@ public final class PartitionReplica {
     /** Only Stop, Delete and Leave are stashed. Each incarnation of the broker's entity sends each of them once. */
     private static final int STASHED_MAX = 100;
 
-    /** After SIGTERM, the whole broker has five seconds to stop, and clients wait meanwhile. */
+    /** After SIGTERM, the whole broker has only seconds to stop, and clients wait meanwhile. */
     private static final Duration HAND_OVER_MAX = Duration.ofSeconds(1);
 
     private static final Duration DRAIN_MAX = Duration.ofMillis(1500);

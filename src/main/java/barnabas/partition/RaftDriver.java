@@ -427,7 +427,7 @@ final class RaftDriver {
 
     /**
      * Only a leader with followers has a use for batches that are written but not flushed, and the flush says both. That
-     * saves all other replicas a step of consensus for each batch.
+     * saves all other replicas a step of consensus for each batch. So for them, only a flush shows that the disk does not hang.
      */
     private void afterWrite(Input input) {
         if (input instanceof Input.Written && (!leads() || voters() == 1)) {

@@ -382,19 +382,19 @@ final class NodeGuardian {
             leave();
             return close();
         }
-        return handOver(servers);
+        return handOver(servers, parts.stopTimes().handOver());
     }
 
     private Behavior<Command> onLeft(@Nullable BoundListeners servers) {
         context.getLog().info("broker={} stops: it was told to leave the cluster", config.brokerId());
         parts.reportStopping("it was told to leave the cluster");
         onLeaving.run();
-        return servers == null ? close() : handOver(servers);
+        return servers == null ? close() : handOver(servers, parts.stopTimes().handOver());
     }
 
     private Behavior<Command> onDowned(@Nullable BoundListeners servers) {
         restartBecause("it was downed");
-        return servers == null ? close() : handOver(servers);
+        return servers == null ? close() : handOver(servers, StopTimes.HAND_OVER_MIN);
     }
 
     /**
@@ -426,9 +426,9 @@ final class NodeGuardian {
 
     // handing over: the broker still accepts requests, and names the new leader where it no longer leads
 
-    private Behavior<Command> handOver(BoundListeners servers) {
+    private Behavior<Command> handOver(BoundListeners servers, Duration most) {
         context.pipeToSelf(
-                parts.handOver(context, parts.stopTimes().handOver()),
+                parts.handOver(context, most),
                 (leaderships, cause) -> new HandedOver(leaderships == null ? 0 : leaderships));
         return Behaviors.receive(Command.class)
                 .onMessage(HandedOver.class, done -> onHandedOver(done, servers))

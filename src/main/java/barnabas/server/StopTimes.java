@@ -9,6 +9,9 @@ import java.time.Duration;
  * @param extra the time that a broker with many replicas has beyond the five seconds
  */
 record StopTimes(Duration extra) {
+    /** Also all the time that a downed broker has, because the other brokers soon fence it (rule F9). */
+    static final Duration HAND_OVER_MIN = Duration.ofSeconds(1);
+
     private static final int REPLICAS_WITHOUT_EXTRA = 300;
     private static final Duration EXTRA_PER_REPLICA = Duration.ofMillis(2);
     private static final Duration EXTRA_MAX = Duration.ofSeconds(4);
@@ -20,7 +23,7 @@ record StopTimes(Duration extra) {
 
     /** The next leader of one partition takes over within some tens of milliseconds, or it is dead. */
     Duration handOver() {
-        return Duration.ofSeconds(1).plus(extra.multipliedBy(3).dividedBy(4));
+        return HAND_OVER_MIN.plus(extra.multipliedBy(3).dividedBy(4));
     }
 
     /** For closing the logs. A disk that does not respond must not keep the broker out of its cluster. */
@@ -33,6 +36,7 @@ record StopTimes(Duration extra) {
         return Duration.ofMillis(4500).plus(extra);
     }
 
+    /** From SIGTERM to the end of the process. */
     Duration process() {
         return Duration.ofMillis(4800).plus(extra);
     }

@@ -37,6 +37,13 @@ import org.apache.kafka.common.TopicPartitionInfo;
 record PartitionRounds(int topics) implements Exercise {
     private static final int PER_TOPIC = 100;
     private static final int CALM_ROUNDS = 5;
+
+    /** The rounds of new brokers get faster for about so long, while Java compiles. */
+    private static final int WARM_UP_ROUNDS = 25;
+
+    /** As in a rolling restart, the broker that has just started is not warm when the next one stops. */
+    private static final int ROUNDS_BEFORE_STOP = 10;
+
     private static final Duration WAIT_MAX = Duration.ofMinutes(5);
     private static final Duration SETTLES = Duration.ofSeconds(3);
 
@@ -56,7 +63,8 @@ record PartitionRounds(int topics) implements Exercise {
             Map<Figure, Double> figures = new EnumMap<>(Figure.class);
             figures.put(Figure.FIRST_ROUND, createAndSend(admin, cluster.nodes().size(), rounds));
             awaitPreferredLeaders(admin);
-            figures.put(Figure.CALM_ROUND, calmRound(rounds));
+            send(rounds, WARM_UP_ROUNDS);
+            figures.put(Figure.CALM_ROUND, Spread.median(send(rounds, CALM_ROUNDS)));
             figures.put(Figure.RESIDENT, idleMemory(cluster));
 
             Node killed = otherThan(cluster, List.of(cluster.controller()));
@@ -65,7 +73,7 @@ record PartitionRounds(int topics) implements Exercise {
             figures.put(Figure.IN_SYNC, restart(admin, killed));
 
             awaitPreferredLeaders(admin);
-            calmRound(rounds);
+            send(rounds, ROUNDS_BEFORE_STOP);
             figures.putAll(stop(cluster, otherThan(cluster, List.of(cluster.controller(), killed)), rounds));
             return Outcome.of(figures, fault(admin, rounds.sent()), List.of());
         }
@@ -92,13 +100,13 @@ record PartitionRounds(int topics) implements Exercise {
         return millisSince(begun);
     }
 
-    /** The median of some rounds, after as many that do not count. */
-    private static double calmRound(Rounds rounds) throws Exception {
+    /** Returns the milliseconds of each round. */
+    private static List<Double> send(Rounds rounds, int count) throws Exception {
         List<Double> millis = new ArrayList<>();
-        for (int round = 0; round < 2 * CALM_ROUNDS; round++) {
+        for (int round = 0; round < count; round++) {
             millis.add(rounds.send());
         }
-        return Spread.median(millis.subList(CALM_ROUNDS, millis.size()));
+        return millis;
     }
 
     /** The megabytes of a broker, as the mean of all. */
@@ -131,7 +139,7 @@ record PartitionRounds(int topics) implements Exercise {
     private Map<Figure, Double> stop(Cluster cluster, Node stopped, Rounds rounds) throws Exception {
         ExecutorService producers = Executors.newFixedThreadPool(2);
         try (Rounds second = new Rounds(cluster.clients(), oneOfEachLeader(cluster))) {
-            calmRound(second);
+            send(second, ROUNDS_BEFORE_STOP);
             AtomicBoolean stopping = new AtomicBoolean(true);
             Future<Double> longestRound = producers.submit(() -> rounds.longestWhile(stopping::get));
             Future<Double> longestWait = producers.submit(() -> second.longestWhile(stopping::get));

@@ -8,6 +8,8 @@ import static barnabas.bench.figures.Figure.P99;
 import static barnabas.bench.figures.Figure.RECORDS;
 import static barnabas.bench.figures.Figure.RESIDENT;
 import static barnabas.bench.figures.Figure.RESTART;
+import static barnabas.bench.figures.Figure.ROUND_AFTER_KILL;
+import static barnabas.bench.figures.Figure.ROUND_DURING_STOP;
 import static barnabas.bench.figures.Figure.THROUGHPUT;
 import static barnabas.bench.figures.Figure.TRANSACTIONS;
 
@@ -82,12 +84,6 @@ final class PublishedRows {
                                         CPU_PER_GB)
                                 .limitedBy("The broker waits for the page cache while the system writes it back."),
                         line(
-                                        "keyed",
-                                        "one broker, 100 producers, 100 partitions, records of 100 B",
-                                        THROUGHPUT,
-                                        CPU_PER_GB)
-                                .limitedBy("The producers take most of the processors, and the broker a fifth."),
-                        line(
                                         "catch-up",
                                         "one broker, a consumer reads one long partition from its start",
                                         THROUGHPUT,
@@ -146,6 +142,11 @@ final class PublishedRows {
                                 "vanished-producer",
                                 "the same, Java's producer, with `kafka.rebootstrap-producers` in Barnabas",
                                 LONGEST_WAIT),
+                        line(
+                                "many-partitions",
+                                "three brokers with 3,000 partitions: one record to each of them",
+                                ROUND_AFTER_KILL,
+                                ROUND_DURING_STOP),
                         line("restart-10GB", "one broker with a long log restarts after `kill -9`", RESTART)));
     }
 

@@ -1,6 +1,7 @@
 package barnabas.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import barnabas.model.BrokerId;
 import barnabas.model.Outcome;
@@ -38,6 +39,15 @@ class ReplicaLimitsTest {
         assertThat(errors(
                         create(IMAGE, replicated("a", 3), replicated("b", 2), replicated("c", 1), replicated("d", 1))))
                 .containsExactly(Errors.NONE, Errors.POLICY_VIOLATION, Errors.NONE, Errors.POLICY_VIOLATION);
+    }
+
+    @Test
+    void aBrokerGetsWhatItHasRoomForAndTheOthersGetTheRest() {
+        Decision<List<CreatedTopic>> decision = create(IMAGE, new NewTopic("large", 30, 2, Map.of(), Map.of()));
+
+        assertThat(errors(decision)).containsExactly(Errors.NONE);
+        assertThat(Clusters.after(IMAGE, decision).index().replicas())
+                .containsOnly(entry(ONE, 10), entry(new BrokerId(2), 28), entry(new BrokerId(3), 28));
     }
 
     @Test

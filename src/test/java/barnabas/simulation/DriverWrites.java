@@ -2,6 +2,7 @@ package barnabas.simulation;
 
 import barnabas.consensus.Input;
 import barnabas.consensus.Output;
+import barnabas.consensus.RaftNode;
 import barnabas.model.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,6 +80,15 @@ final class DriverWrites {
         node.toReplica(() -> driver.input(input));
     }
 
+    /** As in {@code RaftDriver}, other replicas learn of a write only with its flush. */
+    private void tellLeader(Input.Written written) {
+        node.toReplica(() -> {
+            if (driver.status().kind() == RaftNode.Kind.LEADER) {
+                driver.input(written);
+            }
+        });
+    }
+
     void store(Output.Store store) {
         disk.store(store);
         storedAtMs = Math.max(storedAtMs, world.nowMs() + delay(0, 4));
@@ -111,7 +121,7 @@ final class DriverWrites {
                 return;
             }
             if (replicaSet.acksWhenFlushed()) {
-                tell(new Input.Written(persist.generation(), disk.end()));
+                tellLeader(new Input.Written(persist.generation(), disk.end()));
             }
             flush(persist.generation(), disk.end());
         });

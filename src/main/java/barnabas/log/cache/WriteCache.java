@@ -22,7 +22,7 @@ public final class WriteCache {
     /** A segment without an append is written out at this tick, so within a second (rule V3). */
     private static final int QUIET_TICKS = 4;
 
-    /** While the cache is nearly full, a segment is written out with this part of the usual amount (rule V3). */
+    /** While the cache is nearly full, a segment is written out at {@code writeBytes} divided by this (rule V3). */
     private static final int EARLY_WRITE_DIVISOR = 8;
 
     private static final Logger LOG = LoggerFactory.getLogger(WriteCache.class);
