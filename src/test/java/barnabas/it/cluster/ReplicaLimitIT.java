@@ -13,9 +13,10 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.internals.Topic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +28,10 @@ class ReplicaLimitIT {
     private static final Duration IN_SYNC_MAX = Duration.ofSeconds(60);
 
     @Test
-    void fullBrokersGetNoNewPartitionsButServeGroupsTakeMovesAndStartAgain() throws Exception {
-        try (Cluster cluster = Cluster.barnabas("limits.replicas = 5").start()) {
+    void fullBrokersGetNoNewPartitionsButServeTransactionsTakeMovesAndStartAgain() throws Exception {
+        try (Cluster cluster = Cluster.barnabas("limits.replicas = 6", "groups.offsets-partitions = 1")
+                .start()) {
+            cluster.awaitInSync(Topic.GROUP_METADATA_TOPIC_NAME, IN_SYNC_MAX);
             Admin admin = cluster.admin();
             admin.createTopics(
                             List.of(new NewTopic("single", Map.of(0, List.of(1))), new NewTopic("four", 4, (short) 3)))
@@ -38,18 +41,22 @@ class ReplicaLimitIT {
             assertThatThrownBy(() -> cluster.createTopic("further", 1, Map.of()))
                     .cause()
                     .isInstanceOf(PolicyViolationException.class)
-                    .hasMessageContaining("Broker 1 has 5 replicas and would get 1 more, but its limit is 5.");
+                    .hasMessageContaining("Broker 1 has 6 replicas and would get 1 more, but its limit is 6.");
             assertThatThrownBy(() -> admin.createPartitions(Map.of("four", NewPartitions.increaseTo(5)))
                             .all()
                             .get())
                     .hasCauseInstanceOf(PolicyViolationException.class);
 
-            try (Consumer<byte[], byte[]> consumer = cluster.clients().consumer(Map.of("group.id", "readers"))) {
-                consumer.commitSync(Map.of(SINGLE, new OffsetAndMetadata(0)));
+            try (Consumer<byte[], byte[]> consumer = cluster.clients().consumer(Map.of())) {
                 assertThat(consumer.partitionsFor("automatic")).isEmpty();
             }
             await("a broker logs why the topic is missing").until(() -> cluster.nodes().stream()
                     .anyMatch(node -> node.log().contains("topic=automatic is not created automatically: Broker")));
+
+            // The first transactional producer needs a further internal topic.
+            try (Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of("transactional.id", "first"))) {
+                producer.initTransactions();
+            }
 
             admin.alterPartitionReassignments(
                             Map.of(SINGLE, Optional.of(new NewPartitionReassignment(List.of(1, 2, 3)))))
