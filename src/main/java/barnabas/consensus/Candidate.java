@@ -16,7 +16,7 @@ final class Candidate extends Role {
     private final boolean preVote;
     private final int forTerm;
     private final int handedOverBy;
-    private final long sinceMs;
+    private final long givesUpAtMs;
     private final Map<ReplicaId, Message.VoteReply> replies = new HashMap<>();
     private long resendAtMs;
     private int requestRounds;
@@ -26,7 +26,7 @@ final class Candidate extends Role {
         this.preVote = preVote;
         this.forTerm = forTerm;
         this.handedOverBy = handedOverBy;
-        this.sinceMs = state.nowMs();
+        this.givesUpAtMs = state.nowMs() + state.electionStretch() * state.settings.electionTimeoutMs();
         requestMissingVotes();
     }
 
@@ -85,13 +85,19 @@ final class Candidate extends Role {
      * that does not answer is busy or still starting. More requests would not help either.
      */
     private void requestMissingVotes() {
-        resendAtMs = state.nowMs() + state.settings.retryAfter(state.random(), requestRounds++);
+        resendAtMs = state.nowMs() + state.electionPauseMs(requestRounds++);
         for (ReplicaId voter : state.membership().voters()) {
-            if (!voter.equals(state.self) && !replies.containsKey(voter)) {
+            if (!voter.equals(state.self) && isStillToAsk(voter)) {
                 state.send(new Message.VoteRequest(
                         state.self, voter, forTerm, preVote, state.log.position(), handedOverBy));
             }
         }
+    }
+
+    /** A voter reconsiders a refused pre-vote only for a second (rule T6), and a stretched attempt takes longer. */
+    private boolean isStillToAsk(ReplicaId voter) {
+        Message.VoteReply reply = replies.get(voter);
+        return reply == null || (preVote && !reply.granted() && state.electionStretch() > 1);
     }
 
     @Override
@@ -104,15 +110,14 @@ final class Candidate extends Role {
         if (tally.won()) {
             return preVote ? startElection(state, Message.NOT_HANDED_OVER) : becomeLeader(tally);
         }
-        boolean timedOut = state.nowMs() - sinceMs >= state.settings.electionTimeoutMs();
+        boolean timedOut = state.nowMs() >= givesUpAtMs;
         if (cannotWin(tally) || timedOut) {
-            return new Follower(state)
-                    .electAfter(state.settings.retryAfter(state.random(), state.countFailedElection(timedOut)));
+            return new Follower(state).electAfter(state.electionPauseMs(state.countFailedElection(timedOut)));
         }
         if (state.nowMs() >= resendAtMs) {
             requestMissingVotes();
         }
-        state.wakeAt(Math.min(resendAtMs, sinceMs + state.settings.electionTimeoutMs()));
+        state.wakeAt(Math.min(resendAtMs, givesUpAtMs));
         return this;
     }
 

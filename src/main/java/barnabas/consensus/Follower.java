@@ -220,10 +220,10 @@ final class Follower extends Role {
     @Override
     void deferElectionFor(ReplicaId candidate) {
         votedFor = candidate;
-        electionAtMs = state.nowMs()
-                + state.settings.voteHoldMs()
+        long holdMs = state.settings.voteHoldMs()
                 + rank() * state.settings.staggerMs()
                 + state.settings.retryAfter(state.random());
+        electionAtMs = state.nowMs() + state.electionStretch() * holdMs;
     }
 
     /**

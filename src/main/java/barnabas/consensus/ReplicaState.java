@@ -34,6 +34,9 @@ final class ReplicaState {
      */
     private int timedOutElections;
 
+    /** How many epochs this replica has entered since it last knew a leader. Epochs that it has missed do not count. */
+    private int epochsWithoutLeader;
+
     /** Outlasts a leadership, because a hand-over that fails can end in an election that this replica wins. */
     long nextOwnHandOverMs = Long.MIN_VALUE;
 
@@ -42,7 +45,7 @@ final class ReplicaState {
     private long ackThrough;
     private long majorityStart;
 
-    private StepContext context = new StepContext(0, 0, NoLinks.LINKS);
+    private StepContext context = new StepContext(0, 0, NoLinks.LINKS, 0);
     private final List<Message> unsent = new ArrayList<>();
     private final List<Output.Persist> persists = new ArrayList<>();
     private final List<Output.SendBatches> batchSends = new ArrayList<>();
@@ -120,7 +123,8 @@ final class ReplicaState {
     /** Checks whether the disk hangs or answers again. A truncation or a reset may take any time. */
     void watchDisk() {
         boolean due = !ballot.isAllStored() || (!log.isRebuilding() && log.flushed() < log.end());
-        if (disk.check(due, ballot.storedSequence() + log.written() + log.flushed(), nowMs())) {
+        long completions = ballot.storedSequence() + log.written() + log.flushed();
+        if (disk.check(due, completions, context.diskAnswers(), nowMs())) {
             notice(disk.hangs() ? Output.Notice.DISK_HANGS : Output.Notice.DISK_ANSWERS);
         }
         wakeAt(disk.wakeAtMs());
@@ -172,6 +176,7 @@ final class ReplicaState {
             send(new Message.NewerEpoch(self, old, term));
         }
         leader = null;
+        epochsWithoutLeader++;
         if (newLeader != null) {
             follow(newLeader);
         }
@@ -187,9 +192,20 @@ final class ReplicaState {
         return timedOutElections;
     }
 
+    /** By this factor the times of an election are stretched (rule T5). */
+    long electionStretch() {
+        return Settings.stretchAfter(epochsWithoutLeader);
+    }
+
+    /** The pause before a candidate asks again, after so many requests or attempts without an answer (rule T5). */
+    long electionPauseMs(int unanswered) {
+        return Math.max(settings.retryAfter(random(), unanswered), electionStretch() * settings.retryAfter(random()));
+    }
+
     void follow(ReplicaId newLeader) {
         leader = newLeader;
         timedOutElections = 0;
+        epochsWithoutLeader = 0;
         leaderEpoch = term();
     }
 

@@ -39,6 +39,16 @@ public record Settings(
     /** After three doublings, the average pause of 100 ms is still below the election timeout. */
     private static final int DOUBLINGS_MAX = 3;
 
+    /** Split votes can cost an epoch even on idle brokers. */
+    private static final int EPOCHS_WITHOUT_STRETCH = 2;
+
+    private static final int STRETCH_DOUBLINGS_MAX = 4;
+
+    /** The factor for the times of an election. It doubles with each further epoch without a leader, up to 16. */
+    static long stretchAfter(int epochsWithoutLeader) {
+        return 1L << Math.min(Math.max(0, epochsWithoutLeader - EPOCHS_WITHOUT_STRETCH), STRETCH_DOUBLINGS_MAX);
+    }
+
     /** A hand-over that fails has held back the writes for {@link #transferMs}. Clients get twice as long to work. */
     long pauseAfterFailedTransferMs() {
         return 2 * transferMs;

@@ -314,6 +314,7 @@ final class RaftDriver {
 
     private void stored(RaftCommand.Stored stored) {
         if (stored.failure() == null) {
+            shared.diskAnswers().incrementAndGet();
             input(new Input.StateStored(stored.sequence()));
         } else {
             outputs.fail(stored.failure().toString());
@@ -413,6 +414,7 @@ final class RaftDriver {
         if (event instanceof ReplicaEvent.Written written) {
             appender.written(written).forEach(this::afterWrite);
         } else if (event instanceof ReplicaEvent.Flushed flushed) {
+            shared.diskAnswers().incrementAndGet();
             appender.flushed(flushed.endOffset()).forEach(this::input);
         } else if (event instanceof ReplicaEvent.StartDue due && leads()) {
             deleteBelow(tiering.onRetention(due));

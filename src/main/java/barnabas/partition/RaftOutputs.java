@@ -145,7 +145,11 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
     @Override
     public StepContext context() {
         long now = nowMs();
-        return new StepContext(now, ThreadLocalRandom.current().nextLong(), link.at(now));
+        return new StepContext(
+                now,
+                ThreadLocalRandom.current().nextLong(),
+                link.at(now),
+                shared.diskAnswers().get());
     }
 
     private long nowMs() {

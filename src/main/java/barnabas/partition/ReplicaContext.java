@@ -17,12 +17,14 @@ import barnabas.model.PartitionId;
 import barnabas.replication.ReplicationLinks;
 import barnabas.tier.TieredStorage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
  * What the replicas of a broker share. All parts are thread-safe.
  *
  * @param journalPluginId the journal for the data directory of this broker
+ * @param diskAnswers counts the flushes and stores that have ended, to tell a busy disk from one that hangs (rule T1)
  * @param blocking runs everything that may block
  * @param founders the first voters of a partition; {@link Membership#NONE} if this data directory was not among them
  * @param throttle limits the traffic to replicas that do not vote yet
@@ -40,6 +42,7 @@ public record ReplicaContext(
         SegmentFiles files,
         Flusher flusher,
         FlushLog flushLog,
+        AtomicLong diskAnswers,
         LogCleaner cleaner,
         Executor blocking,
         ReplicaRegistry registry,

@@ -79,6 +79,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +180,7 @@ final class NodeParts {
                 storage.segmentFiles(),
                 storage.flusher(),
                 storage.flushLog(),
+                new AtomicLong(),
                 storage.cleaner(),
                 blocking,
                 directory,

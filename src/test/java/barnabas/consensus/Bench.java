@@ -18,6 +18,7 @@ final class Bench {
     final FakeLinks links = new FakeLinks();
     final RaftNode replica;
     long nowMs = 10_000;
+    long diskAnswers;
     Output last;
 
     private Bench(RestoredState opened) {
@@ -73,7 +74,7 @@ final class Bench {
     }
 
     StepContext context() {
-        return new StepContext(nowMs, 0, links);
+        return new StepContext(nowMs, 0, links, diskAnswers);
     }
 
     Output on(Input input) {

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeaderTest {
     @Test
@@ -85,11 +87,15 @@ class LeaderTest {
         }
         for (int waitedMs = 0; waitedMs < Settings.DEFAULT.hungDiskMs(); waitedMs += 500) {
             assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
-            bench.nowMs += 500;
-            bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
-            bench.on(new Input.Tick());
+            tickWithLease(bench, 500);
         }
         return bench;
+    }
+
+    private static void tickWithLease(Bench bench, long afterMs) {
+        bench.nowMs += afterMs;
+        bench.links.echoedMs.put(TWO.broker(), bench.nowMs);
+        bench.on(new Input.Tick());
     }
 
     @Test
@@ -108,6 +114,21 @@ class LeaderTest {
         bench.nowMs += 1000;
         bench.on(new Input.Tick());
         assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.CANDIDATE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"99, 5000", "100, 30000"})
+    void waitsLongerForADiskThatAnswersManyOtherReplicas(long answersInFiveSeconds, long stepsDownAfterMs) {
+        Bench bench = Bench.leader(0, 1);
+        bench.receive(bench.ack(TWO, 2, 10));
+        bench.receive(bench.ack(THREE, 2, 10));
+        for (long waitedMs = 0; waitedMs < stepsDownAfterMs; waitedMs += 5000) {
+            assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.LEADER);
+            bench.diskAnswers += answersInFiveSeconds;
+            tickWithLease(bench, 5000);
+        }
+        assertThat(bench.last.notices()).containsExactly(Output.Notice.DISK_HANGS);
+        assertThat(bench.replica.kind()).isEqualTo(RaftNode.Kind.FOLLOWER);
     }
 
     @Test

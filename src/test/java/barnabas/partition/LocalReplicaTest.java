@@ -82,7 +82,7 @@ class LocalReplicaTest {
                         LogIntegrity.SOUND),
                 Settings.DEFAULT);
         StepContext step = new StepContext(
-                0, 0, new MemoryLinks().of(self.broker()).join(ORDERS.topicIdPartition(), new LinkMember(actor)));
+                0, 0, new MemoryLinks().of(self.broker()).join(ORDERS.topicIdPartition(), new LinkMember(actor)), 0);
         Output.Store vote =
                 Objects.requireNonNull(node.on(new Input.Tick(), step).store());
         node.on(new Input.StateStored(vote.sequence()), step);

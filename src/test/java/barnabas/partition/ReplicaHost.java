@@ -53,6 +53,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
@@ -114,6 +115,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareSpace(dir, "partitions.spare")),
                 new Flusher(2),
                 FlushLogs.of(directory, stateLog.log()),
+                new AtomicLong(),
                 new LogCleaner(CleanerSettings.DEFAULT),
                 blocking,
                 this,

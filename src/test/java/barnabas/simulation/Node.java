@@ -369,7 +369,7 @@ final class Node implements Links {
     }
 
     StepContext context() {
-        return new StepContext(clockMs(), world.number(), this);
+        return new StepContext(clockMs(), world.number(), this, 0);
     }
 
     boolean up() {
