@@ -171,9 +171,10 @@ public final class TestBucket implements AutoCloseable {
             byte[] packet = new byte[Math.min(PACKET_BYTES, bytes.remaining())];
             bytes.get(packet);
             waitUntil(reserveLink(packet.length));
+            // Counted first, because a test may ask for the count as soon as the client has the last packet.
+            downloadedBytes.addAndGet(packet.length);
             out.write(packet);
             out.flush();
-            downloadedBytes.addAndGet(packet.length);
         }
     }
 
