@@ -194,6 +194,7 @@ final class Follower extends Role {
         if (leader == null) {
             return;
         }
+        state.isUnnoticed = false;
         reportedAck = acked();
         reportedStarts = state.recordedStarts();
         state.send(new Message.AppendReply(
@@ -274,6 +275,13 @@ final class Follower extends Role {
         state.wakeAt(reportAtMs);
     }
 
+    /** A7: what the leader sent before this replica was open is lost, and the leader repeats it only slowly. */
+    private void reportOpening() {
+        if (state.isUnnoticed && !state.log.isChanging()) {
+            reply(state.log.end(), false, state.log.position());
+        }
+    }
+
     @Override
     Role advance() {
         state.cutIfNotWriting();
@@ -283,6 +291,7 @@ final class Follower extends Role {
             refusedCandidates.clear();
             electionAtMs = NOT_SET;
             reportLogEnd();
+            reportOpening();
             return this;
         }
         if (!state.membership().contains(state.self) || !state.rules.mayVote(state.integrity())) {

@@ -34,6 +34,7 @@ final class Progress {
     private long inflightBytes;
     private boolean readingBatches;
     private boolean awaitsReply;
+    private int unansweredRepetitions;
     private boolean sound;
     private long sentMs;
     private long readBeganMs;
@@ -63,6 +64,7 @@ final class Progress {
             match = UNKNOWN;
             matchedUnflushed = UNKNOWN;
             highWatermark = 0;
+            unansweredRepetitions = 0;
             probeAt(next);
         }
         return isNew;
@@ -84,6 +86,7 @@ final class Progress {
 
     /** No answer has come. The leader asks again, beginning with what the follower is known to have. */
     void onReplyTimeout() {
+        unansweredRepetitions++;
         probeAt(match == UNKNOWN ? next : match);
     }
 
@@ -149,6 +152,7 @@ final class Progress {
 
     private void recordReply(Message.AppendReply reply, long ofSession) {
         followsSession = ofSession;
+        unansweredRepetitions = 0;
         sound = reply.sound();
         recordedStarts = recordedStarts.max(reply.starts());
         highWatermark = Math.max(highWatermark, reply.highWatermark());
@@ -229,9 +233,17 @@ final class Progress {
         return sentMs;
     }
 
-    /** Empty appends do not prolong the wait for a read. On a busy partition, a lost one would never be repeated. */
-    long waitingSinceMs() {
-        return readingBatches ? readBeganMs : sentMs;
+    /**
+     * When the leader stops waiting for the follower, and asks again (rule A7). A link hardly ever loses what it has
+     * accepted for a follower that is streaming, so such a follower is probably only busy.
+     */
+    long resendAtMs(Settings settings) {
+        if (readingBatches) {
+            // Empty appends do not prolong this wait. On a busy partition, a lost read would never be repeated.
+            return readBeganMs + settings.resendMs();
+        }
+        return sentMs
+                + (mode == Mode.STREAMING ? settings.resendMaxMs() : settings.resendAfterMs(unansweredRepetitions));
     }
 
     /** The follower's log was empty when the tombstones below this offset had been removed (rule M7). */

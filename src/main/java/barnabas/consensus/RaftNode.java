@@ -202,6 +202,7 @@ public final class RaftNode {
                 || !state.rules.isCurrentSession(session, newest)) {
             return role;
         }
+        state.isUnnoticed = false;
         if (message instanceof Message.VoteRequest request) {
             int before = state.term();
             boolean wasLeader = role.kind() == Kind.LEADER;

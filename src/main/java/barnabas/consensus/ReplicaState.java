@@ -40,6 +40,9 @@ final class ReplicaState {
     /** Outlasts a leadership, because a hand-over that fails can end in an election that this replica wins. */
     long nextOwnHandOverMs = Long.MIN_VALUE;
 
+    /** Whether the replica has neither received a message nor reported to a leader since it was opened (rule A7). */
+    boolean isUnnoticed = true;
+
     private long firstStepMs = Links.NEVER;
     private Starts recordedStarts;
     private long ackThrough;

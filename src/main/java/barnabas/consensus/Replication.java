@@ -92,7 +92,7 @@ final class Replication {
     }
 
     private void replicateTo(Progress follower) {
-        long resendAt = follower.waitingSinceMs() + state.settings.resendMs();
+        long resendAt = follower.resendAtMs(state.settings);
         if (follower.hasPendingAppend() && state.nowMs() >= resendAt) {
             if (follower.mode() == Progress.Mode.RESETTING) {
                 sendReset(follower);
@@ -128,7 +128,7 @@ final class Replication {
             sendEmptyAppend(follower);
         }
         if (follower.hasPendingAppend() || !hasConfirmedCommit(follower)) {
-            state.wakeAt(Math.max(follower.waitingSinceMs() + state.settings.resendMs(), state.nowMs() + 1));
+            state.wakeAt(Math.max(follower.resendAtMs(state.settings), state.nowMs() + 1));
         }
     }
 

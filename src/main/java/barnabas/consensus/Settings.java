@@ -11,7 +11,7 @@ package barnabas.consensus;
  * @param retryMaxMs longest pause before another attempt. It is doubled after attempts that were not answered
  * @param voteHoldMs how much longer a voter waits after it has voted for another candidate, because votes have to be
  *     flushed on busy disks (rule T5)
- * @param resendMs an append that was not answered for this long is repeated (rule A7)
+ * @param resendMs a probe that was not answered for this long is repeated. Each repetition waits longer (rule A7)
  * @param commitMs how long a new high watermark waits for an append that carries it (rule A6)
  * @param transferMs how long a leader waits for the replica that it hands over to (rule C6)
  * @param hungDiskMs a disk that completes no pending write for this long hangs, and the leader steps down if others can
@@ -47,6 +47,16 @@ public record Settings(
     /** The factor for the times of an election. It doubles with each further epoch without a leader, up to 16. */
     static long stretchAfter(int epochsWithoutLeader) {
         return 1L << Math.min(Math.max(0, epochsWithoutLeader - EPOCHS_WITHOUT_STRETCH), STRETCH_DOUBLINGS_MAX);
+    }
+
+    /** How long a leader waits for a follower's answer after so many repetitions without one (rule A7). */
+    long resendAfterMs(int repetitions) {
+        return resendMs << Math.min(repetitions, DOUBLINGS_MAX);
+    }
+
+    /** The longest of those waits. */
+    long resendMaxMs() {
+        return resendAfterMs(DOUBLINGS_MAX);
     }
 
     /** A hand-over that fails has held back the writes for {@link #transferMs}. Clients get twice as long to work. */

@@ -109,7 +109,7 @@ final class FollowerReads {
         return status.leads() && status.leaderEpoch() == feed.head().term();
     }
 
-    /** Sends batches that have been read. Without any, consensus asks again later. */
+    /** Sends batches that have been read. Without any, or if the link drops them, consensus asks again later. */
     @Nullable Input send(Output.SendBatches feed, @Nullable ByteBuffer records, ReplicaStatus status, PartitionLog log) {
         ReplicaId to = feed.head().to();
         if (!status.membership().contains(to)) {
@@ -127,8 +127,8 @@ final class FollowerReads {
         }
         long[] next = {from(feed)};
         RecordBatches.forEachHeader(records, (header, position) -> next[0] = header.nextOffset());
-        link.send(feed.head(), records);
-        return new Input.BatchesSent(to, from(feed), next[0], records.remaining());
+        boolean isQueued = link.send(feed.head(), records);
+        return isQueued ? new Input.BatchesSent(to, from(feed), next[0], records.remaining()) : null;
     }
 
     private static long from(Output.SendBatches feed) {

@@ -311,11 +311,12 @@ final class LinkRouter {
         endpoints.remove(partition, endpoint);
     }
 
-    void send(TopicIdPartition partition, Message message, ByteBuffer records) {
+    /** Returns whether the message was queued. */
+    boolean send(TopicIdPartition partition, Message message, ByteBuffer records) {
         Peer peer = find(message.to().broker());
-        if (peer != null) {
-            peer.send(FrameCodec.encode(new Frame.RaftMessage(partition, message, records.remaining())), records);
-        }
+        return peer != null
+                && peer.send(
+                        FrameCodec.encode(new Frame.RaftMessage(partition, message, records.remaining())), records);
     }
 
     /**

@@ -181,12 +181,17 @@ final class Peer {
         return current;
     }
 
-    /** Sends a message. Drops it if there is no session, or if too much is queued. */
-    void send(ByteBuffer frame, ByteBuffer records) {
+    /** Sends a message. Drops it and returns false if there is no session, or if too much is queued. */
+    boolean send(ByteBuffer frame, ByteBuffer records) {
         LinkSession session = current();
-        if (session != null && !session.send(frame, records)) {
+        if (session == null) {
+            return false;
+        }
+        boolean isQueued = session.send(frame, records);
+        if (!isQueued) {
             dropped.incrementAndGet();
         }
+        return isQueued;
     }
 
     /** What this broker uses of the budget for incoming messages, in all sessions together. */

@@ -124,10 +124,8 @@ final class RaftEndpoint implements RaftLink {
     }
 
     @Override
-    public void send(Message message, ByteBuffer records) {
-        if (!left) {
-            router.send(partition, message, records);
-        }
+    public boolean send(Message message, ByteBuffer records) {
+        return !left && router.send(partition, message, records);
     }
 
     @Override

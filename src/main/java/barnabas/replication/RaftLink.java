@@ -37,8 +37,9 @@ public interface RaftLink extends Links {
      *
      * @param records for an append: its batches, from position to limit, which must not be changed any more. For a
      *     reset: a checkpoint with the producers, or nothing. Empty for all other messages
+     * @return whether the message was queued
      */
-    void send(Message message, ByteBuffer records);
+    boolean send(Message message, ByteBuffer records);
 
     /**
      * Reports that the replica's disk has begun or ceased to hang, which concerns all replicas of this broker

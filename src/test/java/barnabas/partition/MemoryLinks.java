@@ -174,7 +174,7 @@ final class MemoryLinks {
         }
 
         @Override
-        public void send(Message message, ByteBuffer records) {
+        public boolean send(Message message, ByteBuffer records) {
             whenSent.accept(message);
             synchronized (MemoryLinks.this) {
                 End to = ends.get(message.to().broker());
@@ -184,6 +184,7 @@ final class MemoryLinks {
                     to.member.received(message, copy, sessions, () -> {});
                 }
             }
+            return true;
         }
 
         @Override

@@ -80,10 +80,14 @@ final class DriverWrites {
         node.toReplica(() -> driver.input(input));
     }
 
-    /** As in {@code RaftDriver}, other replicas learn of a write only with its flush. */
-    private void tellLeader(Input.Written written) {
+    /**
+     * {@code RaftDriver} saves followers this input, but rule A2 must not rely on that: a follower that has just led
+     * also knows of writes that are not flushed. So followers get the input for some of their writes.
+     */
+    private void tellWritten(Input.Written written) {
+        boolean tellsFollower = world.chance(0.2);
         node.toReplica(() -> {
-            if (driver.status().kind() == RaftNode.Kind.LEADER) {
+            if (tellsFollower || driver.status().kind() == RaftNode.Kind.LEADER) {
                 driver.input(written);
             }
         });
@@ -121,7 +125,7 @@ final class DriverWrites {
                 return;
             }
             if (replicaSet.acksWhenFlushed()) {
-                tellLeader(new Input.Written(persist.generation(), disk.end()));
+                tellWritten(new Input.Written(persist.generation(), disk.end()));
             }
             flush(persist.generation(), disk.end());
         });

@@ -21,7 +21,7 @@ final class Faults {
         STORE
     }
 
-    private static final int KINDS = 27;
+    private static final int KINDS = 29;
     private static final int NOBODY = -1;
 
     private final World world;
@@ -81,8 +81,10 @@ final class Faults {
             case 22 -> resetAll(node.id);
             case 23 -> transferAndCut();
             case 24 -> cutAndKill();
-            case 25 -> restartTheWitness();
-            default -> impersonate(node.id);
+            case 25 -> disturbTheWitness();
+            case 26 -> impersonate(node.id);
+            case 27 -> cutPowerDuringSlowFlushes();
+            default -> deleteAndKill();
         }
     }
 
@@ -121,6 +123,26 @@ final class Faults {
         boolean powerCut = world.chance(0.5);
         for (Node node : replicaSet.nodes()) {
             kill(node, powerCut);
+        }
+    }
+
+    /** All machines lose their power while batches are written but not flushed. */
+    private void cutPowerDuringSlowFlushes() {
+        slowDisks();
+        world.after(world.between(50, 400), () -> {
+            for (Node node : replicaSet.nodes()) {
+                kill(node, true);
+            }
+        });
+    }
+
+    /** One follower misses a deletion, and the leader dies. That follower may be elected with the old log start. */
+    private void deleteAndKill() {
+        Node leader = replicaSet.leader();
+        if (leader != null) {
+            cutOneWay(leader.id, world.index(replicaSet.size()));
+            deleteRecords();
+            world.after(world.between(10, 60), () -> kill(leader, false));
         }
     }
 
@@ -203,9 +225,10 @@ final class Faults {
     }
 
     /**
-     * Cuts off one follower from the leader. Then the other follower restarts, and forgets that the leader is alive.
+     * Cuts off one follower from the leader. Then the other follower either restarts, and forgets that the leader is
+     * alive, or can no longer tell the leader of a new epoch.
      */
-    private void restartTheWitness() {
+    private void disturbTheWitness() {
         Node leader = replicaSet.leader();
         if (leader == null || replicaSet.size() < 3) {
             return;
@@ -215,6 +238,10 @@ final class Faults {
         for (int[] way : new int[][] {{leader.id, deaf.id}, {deaf.id, leader.id}}) {
             replicaSet.network().cut(way[0], way[1], true);
             world.after(2000, () -> replicaSet.network().cut(way[0], way[1], false));
+        }
+        if (world.chance(0.3)) {
+            world.after(world.between(700, 1000), () -> cutOneWay(witness.id, leader.id));
+            return;
         }
         world.after(world.between(1100, 1500), () -> {
             if (witness.up()) {

@@ -27,12 +27,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("mutation")
 @Tag("side-by-side")
 class MutationTest {
-    private static final int SEEDS_MAX = 3000;
+    /**
+     * Each change to consensus changes what a seed does, so no test may rely on a certain seed. About one seed in 500
+     * shows the rarest flaw. A rarer flaw needs a fault in {@link Faults} that aims at it.
+     */
+    private static final int SEEDS_MAX = 5000;
 
     @ParameterizedTest
     @EnumSource(BrokenRules.class)
     void theSimulationDetectsABrokenRuleOfTheReplica(BrokenRules broken) {
-        assertThat(firstFailure(from(broken), profile(broken), broken.book(), Flaw.NONE))
+        assertThat(firstFailure(profile(broken), broken.book(), Flaw.NONE))
                 .as(broken.name())
                 .isNotNull();
     }
@@ -40,9 +44,7 @@ class MutationTest {
     @ParameterizedTest
     @EnumSource(value = Flaw.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     void theSimulationDetectsABrokenRuleOfTheDriver(Flaw flaw) {
-        // one seed in a thousand shows this flaw, so the search begins close to one
-        int from = flaw == Flaw.LEASE_FROM_ECHO ? 1300 : 1;
-        assertThat(firstFailure(from, profile(flaw), RuleBook.real(), flaw))
+        assertThat(firstFailure(profile(flaw), RuleBook.real(), flaw))
                 .as(flaw.name())
                 .isNotNull();
     }
@@ -58,16 +60,6 @@ class MutationTest {
 
         assertThat(mutant.firstFinding(MoveSimulation.class, "killAStayingReplica", 10))
                 .contains("the voters while one is dead");
-    }
-
-    /** One seed in a thousand shows some of the flaws. To save time, the search for these begins close to one. */
-    private static int from(BrokenRules broken) {
-        return switch (broken) {
-            case L6_TRUNCATES_DURING_A_WRITE -> 1100;
-            case T3_VOTES_WHILE_IN_TOUCH, M6_A_NEW_LEADER_FORGETS_THE_LOG_START -> 900;
-            case A2_ACKS_WHAT_IS_NOT_FLUSHED, M6_ANSWERS_A_DELETE_BEFORE_A_MAJORITY_HAS_IT -> 200;
-            default -> 1;
-        };
     }
 
     private static Scenario.Profile profile(BrokenRules broken) {
@@ -99,8 +91,8 @@ class MutationTest {
     }
 
     /** The message of the first seed that fails, or null. */
-    private static @Nullable String firstFailure(int from, Scenario.Profile profile, RuleBook rules, Flaw flaw) {
-        for (long seed = from; seed < from + SEEDS_MAX; seed++) {
+    private static @Nullable String firstFailure(Scenario.Profile profile, RuleBook rules, Flaw flaw) {
+        for (long seed = 1; seed <= SEEDS_MAX; seed++) {
             try {
                 new Simulation(seed, profile, rules, flaw).run();
             } catch (AssertionError | RuntimeException failure) {

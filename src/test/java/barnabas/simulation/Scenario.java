@@ -24,7 +24,7 @@ record Scenario(
     /** The faults that are more frequent than others, by their numbers in {@link Faults}. */
     enum Profile {
         MIXED,
-        CRASHES(0, 1, 2, 2, 3, 14, 15, 21),
+        CRASHES(0, 1, 2, 2, 3, 14, 15, 21, 27, 28),
         DISKS(0, 2, 14, 15, 20, 20, 20, 8),
         LINKS(4, 6, 7, 8, 9, 10, 11, 12, 16, 22, 26),
         TRANSFERS(17, 17, 17, 23, 23, 11, 0, 4),
@@ -47,7 +47,7 @@ record Scenario(
 
     /** The longest pause of a producer after an acknowledgement. */
     long restMs() {
-        return profile == Profile.ELECTIONS ? 1500 : 120;
+        return profile == Profile.ELECTIONS || profile == Profile.RESTARTS ? 1500 : 120;
     }
 
     /** Half of the simulations mix all kinds of faults. */
