@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
@@ -73,6 +74,37 @@ class ArchitectureTest {
     @Test
     void onlyTheJournalAppendsToTheLog() {
         RULES.onlyJournalAppends().check(classes);
+    }
+
+    /** Applications get the journal in a jar of its own, which depends on the client's jar and on Akka Persistence. */
+    @Test
+    void theJournalUsesOnlyWhatItsJarHas() {
+        ArchRuleDefinition.classes()
+                .that()
+                .resideInAnyPackage("barnabas.journal..", "barnabas.log..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        "barnabas.journal..",
+                        "barnabas.log..",
+                        "barnabas.records..",
+                        "barnabas.model..",
+                        "akka",
+                        "akka.actor",
+                        "akka.dispatch..",
+                        "akka.event..",
+                        "akka.japi..",
+                        "akka.persistence",
+                        "akka.persistence.journal..",
+                        "akka.persistence.snapshot..",
+                        "akka.serialization",
+                        "com.typesafe.config..",
+                        "java..",
+                        "org.apache.kafka.common..",
+                        "org.jspecify..",
+                        "org.slf4j..",
+                        "scala..")
+                .check(classes);
     }
 
     /** Otherwise a simulation would test a path that no broker takes. */

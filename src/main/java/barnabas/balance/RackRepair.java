@@ -37,18 +37,18 @@ final class RackRepair {
         if (hasOneRack || racks.arePartlyKnown(usable)) {
             return;
         }
-        if (isCrowded(loads.voters)) {
+        if (hasTooManyInOneRack(loads.voters)) {
             spreadOneVote();
         }
         loads.forEachPartition(partition -> {
             boolean goesOn = !partition.image.isMoving();
-            while (goesOn && isCrowded(partition.replicas)) {
+            while (goesOn && hasTooManyInOneRack(partition.replicas)) {
                 goesOn = spreadOneReplica(partition);
             }
         });
     }
 
-    private boolean isCrowded(List<BrokerId> replicas) {
+    private boolean hasTooManyInOneRack(List<BrokerId> replicas) {
         return racks.most(replicas)
                 > neededByFactor.computeIfAbsent(replicas.size(), size -> racks.needed(size, usable));
     }

@@ -261,7 +261,7 @@ final class Leader extends Role {
         var broker = follower.replica().broker();
         return state.membership().contains(follower.replica())
                 && links.isAlive(broker)
-                && follower.followsIn(links.session(broker));
+                && follower.hasRepliedInSession(links.session(broker));
     }
 
     @Override

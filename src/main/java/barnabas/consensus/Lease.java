@@ -29,7 +29,7 @@ final class Lease {
         Progress follower = followers.get(voter);
         // A broker also echoes pings when its replica does not run. So the replica itself must have followed this
         // leader in this session (rule T1).
-        return follower != null && follower.followsIn(links.session(voter.broker()))
+        return follower != null && follower.hasRepliedInSession(links.session(voter.broker()))
                 ? links.echoedMs(voter.broker())
                 : Links.NEVER;
     }

@@ -112,7 +112,7 @@ final class MembershipChange {
                 return follower.sound()
                         && follower.mode() == Progress.Mode.STREAMING
                         && state.links().isAlive(wanted.broker())
-                        && follower.followsIn(state.links().session(wanted.broker()))
+                        && follower.hasRepliedInSession(state.links().session(wanted.broker()))
                         && state.rules.isCaughtUp(follower.match(), state.log.highWatermark());
             }
         }

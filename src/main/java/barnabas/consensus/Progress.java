@@ -194,7 +194,7 @@ final class Progress {
         return followsSession;
     }
 
-    boolean followsIn(long newestSession) {
+    boolean hasRepliedInSession(long newestSession) {
         return followsSession == newestSession;
     }
 

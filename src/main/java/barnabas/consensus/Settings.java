@@ -33,8 +33,20 @@ public record Settings(
         long hungDiskMs,
         int windowBytes,
         int appendBytes) {
-    public static final Settings DEFAULT =
-            new Settings(1000, 800, 100, 2000, 50, 150, 400, 500, 5, 2000, 5000, 4 << 20, 1 << 20);
+    public static final Settings DEFAULT = new Settings(
+            /* electionTimeoutMs= */ 1000,
+            /* leaseMs= */ 800,
+            /* staggerMs= */ 100,
+            /* firstTurnMs= */ 2000,
+            /* retryMinMs= */ 50,
+            /* retryMaxMs= */ 150,
+            /* voteHoldMs= */ 400,
+            /* resendMs= */ 500,
+            /* commitMs= */ 5,
+            /* transferMs= */ 2000,
+            /* hungDiskMs= */ 5000,
+            /* windowBytes= */ 4 << 20,
+            /* appendBytes= */ 1 << 20);
 
     /** After three doublings, the average pause of 100 ms is still below the election timeout. */
     private static final int DOUBLINGS_MAX = 3;

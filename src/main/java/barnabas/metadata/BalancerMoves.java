@@ -90,11 +90,11 @@ public final class BalancerMoves {
     }
 
     private Outcome validate(BalancerMove move, PartitionImage partition) {
-        boolean spreadsSubstitute = move.reason() == MoveReason.RACK
+        boolean movesReplicaThatBalancerChose = move.reason() == MoveReason.RACK
                 && without(move.from(), move.to()).stream().anyMatch(partition::isChosenByBalancer);
         if (partition.manual()
                 && !move.reason().overridesOperator()
-                && !spreadsSubstitute
+                && !movesReplicaThatBalancerChose
                 && !restoresPlacement(move)) {
             return Outcome.refused(Errors.POLICY_VIOLATION, "An operator has placed the partition's replicas.");
         }

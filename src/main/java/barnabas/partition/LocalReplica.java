@@ -17,20 +17,12 @@ import barnabas.records.ProduceLimits;
 import barnabas.records.Recompression;
 import barnabas.records.Verdict;
 import barnabas.replication.RaftLink;
-import barnabas.tier.CachedReads;
-import barnabas.tier.NotLoadedException;
-import barnabas.tier.RemoteDamageException;
-import barnabas.tier.RemotePartition;
-import barnabas.tier.RemoteSearch;
-import barnabas.tier.RemoteStatus;
 import barnabas.transaction.EndRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -104,7 +96,7 @@ final class LocalReplica implements Replica {
     }
 
     /** Whether this replica may answer as the leader at this moment (rule T2). */
-    private boolean serves(Published now) {
+    boolean serves(Published now) {
         LeaseCondition lease = now.lease();
         RaftLink by = link;
         if (closed || lease == null || by == null) {
@@ -118,6 +110,10 @@ final class LocalReplica implements Replica {
     void close() {
         closed = true;
         wakeReaders();
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     /** Runs on any thread. */
@@ -251,7 +247,7 @@ final class LocalReplica implements Replica {
     }
 
     private FetchResult fetch(LogFetch fetch, int currentLeaderEpoch) {
-        Errors error = check(fetch.now(), currentLeaderEpoch);
+        Errors error = checkEpoch(fetch.now(), currentLeaderEpoch);
         if (error != Errors.NONE) {
             return FetchResult.refused(error);
         }
@@ -279,39 +275,8 @@ final class LocalReplica implements Replica {
     }
 
     @Override
-    public boolean isOnlyInStore(long offset) {
-        return published.isOnlyInStore(offset);
-    }
-
-    @Override
-    public @Nullable RemoteStatus remoteStatus() {
-        return published.remoteStatus();
-    }
-
-    @Override
-    public OptionalLong estimateTimeInStore(long offset) {
-        RemotePartition remote = published.remote();
-        return remote == null ? OptionalLong.empty() : remote.reads().estimateTime(offset);
-    }
-
-    @Override
-    public CompletionStage<Boolean> load(long offset, Duration atMost) {
-        if (!isOnlyInStore(offset)) {
-            return CompletableFuture.completedFuture(true);
-        }
-        return StoreWaits.until(() -> tryLoad(offset), atMost, false, shared.blocking());
-    }
-
-    private boolean tryLoad(long offset) throws NotLoadedException {
-        Published now = published;
-        try {
-            if (now.remote() != null && now.isOnlyInStore(offset)) {
-                now.remote().reads().read(Math.max(offset, now.logStart()), new CachedReads.Limits(0, 0, false, true));
-            }
-            return true;
-        } catch (RemoteDamageException damage) {
-            return false;
-        }
+    public RecordsInStore store() {
+        return new PublishedStore(this::published, shared.blocking());
     }
 
     @Override
@@ -347,7 +312,7 @@ final class LocalReplica implements Replica {
      * Reports a part of the log that cannot be read. Another replica can repair the damage, and clients should not ask
      * a failing disk again and again (rule L8).
      */
-    private void reportUnreadable(IOException cause) {
+    void reportUnreadable(IOException cause) {
         damaged |= cause instanceof DamagedLogException;
         // A file that cannot be opened, for example because too many are open, says nothing about its content.
         if (!closed && !(cause instanceof FileSystemException)) {
@@ -357,29 +322,7 @@ final class LocalReplica implements Replica {
 
     @Override
     public void scrub(LogScrub.Progress progress) {
-        LogScrub.Progress whileOpen = bytes -> progress.read(bytes) && !closed;
-        boolean continues = true;
-        long end = published.highWatermark();
-        long next = published.log().startOffset();
-        while (continues && !closed && next < end) {
-            // Read the newest state each time. A pass can take hours, and retention and compaction continue meanwhile.
-            Published now = published;
-            long from = Math.max(next, now.log().startOffset());
-            continues = from >= now.highWatermark() || scrub(now, from, whileOpen);
-            next = Math.max(next + 1, LogScrub.endOfSegment(now.log(), from));
-        }
-    }
-
-    /** Returns false if {@code progress} has stopped the check. */
-    private boolean scrub(Published now, long from, LogScrub.Progress progress) {
-        try {
-            return LogScrub.segment(now.log(), from, now.highWatermark(), progress);
-        } catch (IOException broken) {
-            if (!closed) {
-                reportUnreadable(broken);
-            }
-            return true;
-        }
+        new ReplicaScrub(this, progress).checkCommittedBatches();
     }
 
     @Override
@@ -388,7 +331,7 @@ final class LocalReplica implements Replica {
     }
 
     /** KIP-320: a client with an older epoch is fenced. A client with a newer epoch is ahead of this broker. */
-    private Errors check(Published now, int currentLeaderEpoch) {
+    Errors checkEpoch(Published now, int currentLeaderEpoch) {
         if (closed) {
             return Errors.NOT_LEADER_OR_FOLLOWER;
         }
@@ -401,62 +344,12 @@ final class LocalReplica implements Replica {
     @Override
     public CompletionStage<OffsetAndTimestamp> listOffset(
             long timestamp, int currentLeaderEpoch, IsolationLevel isolation) {
-        Published now = published;
-        Errors error = check(now, currentLeaderEpoch);
-        if (error != Errors.NONE) {
-            return CompletableFuture.completedFuture(OffsetAndTimestamp.refused(error));
-        }
-        if (!now.leads()) {
-            return CompletableFuture.completedFuture(OffsetAndTimestamp.refused(Errors.NOT_LEADER_OR_FOLLOWER));
-        }
-        boolean knowsLatest = now.coversElection() && serves(now);
-        if (!knowsLatest && !OffsetSearch.asksForAStart(timestamp)) {
-            return CompletableFuture.completedFuture(OffsetAndTimestamp.refused(Errors.OFFSET_NOT_AVAILABLE));
-        }
-        OffsetAndTimestamp known = new OffsetSearch(now, isolation).known(timestamp);
-        if (known != null) {
-            return CompletableFuture.completedFuture(known);
-        }
-        RemoteSearch inStore =
-                now.remote() == null ? null : new RemoteSearch(now.remote().reads());
-        return StoreWaits.until(
-                () -> search(timestamp, now, isolation, inStore),
-                StoreWaits.SEARCH_TIMEOUT,
-                OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR),
-                shared.blocking());
-    }
-
-    private OffsetAndTimestamp search(
-            long timestamp, Published asked, IsolationLevel isolation, @Nullable RemoteSearch inStore)
-            throws NotLoadedException {
-        try {
-            return new OffsetSearch(asked, isolation).searchWithRetries(this::published, timestamp, inStore);
-        } catch (RemoteDamageException damage) {
-            return OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR);
-        } catch (IOException broken) {
-            reportUnreadable(broken);
-            return OffsetAndTimestamp.refused(Errors.KAFKA_STORAGE_ERROR);
-        }
+        return new ReplicaSearch(this, shared.blocking()).listOffset(timestamp, currentLeaderEpoch, isolation);
     }
 
     @Override
     public EpochEnd endOfEpoch(int currentLeaderEpoch, int leaderEpoch) {
-        Published now = published;
-        Errors error = check(now, currentLeaderEpoch);
-        if (error != Errors.NONE) {
-            return new EpochEnd(error, -1, -1);
-        }
-        // A leader without a lease may have been replaced, and must not deny the epoch of its successor.
-        if (!now.leads() || (leaderEpoch > now.leaderEpoch() && !serves(now))) {
-            return new EpochEnd(Errors.NOT_LEADER_OR_FOLLOWER, -1, -1);
-        }
-        try {
-            barnabas.log.EpochEnd end = EpochEnds.of(now.log(), now.leaderEpoch(), leaderEpoch);
-            return new EpochEnd(Errors.NONE, end.epoch(), end.endOffset());
-        } catch (IOException broken) {
-            reportUnreadable(broken);
-            return new EpochEnd(Errors.KAFKA_STORAGE_ERROR, -1, -1);
-        }
+        return new ReplicaSearch(this, shared.blocking()).endOfEpoch(currentLeaderEpoch, leaderEpoch);
     }
 
     @Override

@@ -228,6 +228,9 @@ final class RaftDriver {
         } else if (command instanceof RaftCommand.DescribeProducers describe) {
             describe.reply()
                     .complete(new Producers(Errors.NONE, appender.producers().active()));
+        } else {
+            throw new IllegalArgumentException(
+                    "unknown command=" + command.getClass().getName());
         }
     }
 

@@ -7,21 +7,16 @@ import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
 import barnabas.records.BatchHeader;
-import barnabas.tier.RemoteStatus;
 import barnabas.transaction.EndRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A replica, as other packages of its broker see it. Reads run on the caller's thread, and each uses one immutable
@@ -125,24 +120,9 @@ public interface Replica {
         return false;
     }
 
-    /** Whether the record at this offset is only in the store, where only the leader reads it (rule U10). */
-    default boolean isOnlyInStore(long offset) {
-        return false;
-    }
-
-    /** A timestamp that such a record has at most, from the list of segments alone (rule U14). */
-    default OptionalLong estimateTimeInStore(long offset) {
-        return OptionalLong.empty();
-    }
-
-    /** Null unless this replica leads a tiered partition. Does not block. */
-    default @Nullable RemoteStatus remoteStatus() {
-        return null;
-    }
-
-    /** Brings such a record into memory for a {@link #fetch} (rule U31). Completes with whether it is there. */
-    default CompletionStage<Boolean> load(long offset, Duration atMost) {
-        return CompletableFuture.completedFuture(true);
+    /** The part of the log that tiered storage holds. */
+    default RecordsInStore store() {
+        return RecordsInStore.NONE;
     }
 
     /**

@@ -1,35 +1,27 @@
 package barnabas.server;
 
-import akka.actor.typed.Behavior;
-import barnabas.broker.ClockWatch;
+import akka.actor.typed.javadsl.ActorContext;
 import barnabas.broker.DeletedTopics;
-import barnabas.broker.Leaders;
-import barnabas.broker.MetadataCache;
-import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.transaction.LocalMarkers;
 import barnabas.broker.transaction.MeasuredCoordination;
 import barnabas.broker.transaction.RetryingCoordination;
+import barnabas.broker.transaction.TransactionRepair;
 import barnabas.broker.transaction.TransactionRequests;
 import barnabas.broker.transaction.TransactionTopic;
 import barnabas.controller.ControllerApi;
 import barnabas.controller.ProducerIds;
-import barnabas.coordinator.CoordinatorKinds;
-import barnabas.coordinator.PartitionCoordinator;
-import barnabas.coordinator.RunningCoordinators;
-import barnabas.coordinator.StateMachine;
 import barnabas.coordinator.group.ActiveGroups;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.ActiveTransactions;
 import barnabas.coordinator.transaction.TransactionCoordinators;
-import barnabas.events.EventLog;
-import barnabas.metrics.Meters;
-import barnabas.model.PartitionId;
+import barnabas.management.http.Subject;
+import barnabas.management.transactions.TransactionsApi;
 import barnabas.model.TopicPartition;
 import barnabas.partition.TransactionCoordination;
-import barnabas.replication.ReplicationLinks;
 import barnabas.server.config.NodeConfig;
 import barnabas.transaction.EndRequest;
-import java.util.Map;
+import java.time.Clock;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,65 +31,69 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** The coordinators of a broker, for groups and for transactions, and what connects them with other brokers. */
-final class NodeCoordinators {
-    private final NodeConfig config;
-    private final MetadataCache cache;
-    private final ReplicaDirectory directory;
-
-    private final Meters meters;
+final class NodeCoordinators implements Capability {
+    private final BrokerCore core;
     private final GroupCoordinators groups;
     private final TransactionCoordinators transactions;
     private final LocalMarkers markers;
     private final TransactionRequests requests;
-    private final CoordinatorKinds kinds;
     private volatile @Nullable ProducerIds producerIds;
     private volatile @Nullable TransactionTopic transactionTopic;
     private volatile @Nullable DeletedTopics deletedTopics;
 
-    NodeCoordinators(
-            NodeConfig config,
-            MetadataCache cache,
-            ReplicaDirectory directory,
-            Leaders leaders,
-            ReplicationLinks links,
-            ClockWatch clockWatch,
-            EventLog events,
-            Meters meters) {
-        this.config = config;
-        this.cache = cache;
-        this.directory = directory;
-
-        this.meters = meters;
-        RunningCoordinators running = new RunningCoordinators();
-        this.groups = new GroupCoordinators(running);
-        this.transactions = new TransactionCoordinators(running, cache::image);
-        this.markers = new LocalMarkers(cache, directory, groups);
+    NodeCoordinators(BrokerCore core) {
+        this.core = core;
+        this.groups = new GroupCoordinators(core.coordinators());
+        this.transactions = new TransactionCoordinators(core.coordinators(), core.cache()::image);
+        this.markers = new LocalMarkers(core.cache(), core.replicas(), groups);
         this.requests = new TransactionRequests(
-                config.brokerId(),
-                cache,
-                leaders,
-                links,
+                core.config().brokerId(),
+                core.cache(),
+                core.cluster().leaders(),
+                core.links(),
                 new TransactionRequests.Local(
                         transactions::join,
                         markers::end,
                         transactions::find,
                         transactions::leaderChanged,
                         this::createTransactionTopic));
-        Map<String, StateMachine.Factory> byTopic = Map.of(
-                Topic.GROUP_METADATA_TOPIC_NAME,
-                        new ActiveGroups.Parts(config.groups().settings(), cache::image, events, requests),
-                Topic.TRANSACTION_STATE_TOPIC_NAME,
+    }
+
+    @Override
+    public List<CoordinatedTopic> coordinatedTopics() {
+        NodeConfig config = core.config();
+        return List.of(
+                new CoordinatedTopic(
+                        Topic.GROUP_METADATA_TOPIC_NAME,
+                        config.groups().offsetsReplicationFactor(),
+                        new ActiveGroups.Parts(
+                                config.groups().settings(), core.cache()::image, core.events(), requests)),
+                new CoordinatedTopic(
+                        Topic.TRANSACTION_STATE_TOPIC_NAME,
+                        config.transactions().replicationFactor(),
                         new ActiveTransactions.Parts(
                                 config.transactions().settings(),
                                 this::nextProducerId,
                                 this::end,
-                                events,
-                                meters.transactions()));
-        this.kinds = new CoordinatorKinds(byTopic, running, clockWatch, System::nanoTime);
+                                core.events(),
+                                core.meters().transactions())));
     }
 
-    CoordinatorKinds kinds() {
-        return kinds;
+    @Override
+    public List<Subject> subjects() {
+        return List.of(new TransactionsApi(core.cluster(), transactions, core.replicas()));
+    }
+
+    @Override
+    public void startUpkeep(ActorContext<?> guardian, ControllerApi controller) {
+        var parts = new TransactionRepair.Parts(
+                core.replicas(),
+                requests::findHanging,
+                markers::end,
+                core.events(),
+                Clock.systemUTC(),
+                System::nanoTime);
+        guardian.spawn(TransactionRepair.create(core.config().transactions().repair(), parts), "transaction-repair");
     }
 
     GroupCoordinators groups() {
@@ -112,13 +108,10 @@ final class NodeCoordinators {
         return markers;
     }
 
-    TransactionRequests requests() {
-        return requests;
-    }
-
     /** What the partitions of this broker ask about transactions. */
     TransactionCoordination forPartitions() {
-        return new MeasuredCoordination(new RetryingCoordination(requests), meters.transactions(), System::nanoTime);
+        return new MeasuredCoordination(
+                new RetryingCoordination(requests), core.meters().transactions(), System::nanoTime);
     }
 
     /** Until this call, coordinators have no ids for new producers. */
@@ -131,20 +124,15 @@ final class NodeCoordinators {
         deletedTopics = new DeletedTopics(controller);
         transactionTopic = new TransactionTopic(
                 controller,
-                config.transactions().partitions(),
-                config.transactions().replicationFactor());
+                core.config().transactions().partitions(),
+                core.config().transactions().replicationFactor());
     }
 
     private void createTransactionTopic() {
         TransactionTopic topic = transactionTopic;
         if (topic != null) {
-            topic.create(cache.image());
+            topic.create(core.cluster().image());
         }
-    }
-
-    /** The coordinator that belongs to a partition of an internal topic. */
-    Behavior<PartitionCoordinator.Command> coordinator(PartitionId id) {
-        return kinds.coordinator(id, () -> directory.find(id));
     }
 
     private CompletionStage<Errors> end(TopicPartition partition, EndRequest request, BooleanSupplier holdsLease) {

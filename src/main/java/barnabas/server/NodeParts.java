@@ -20,29 +20,16 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.ReplicationQuotas;
-import barnabas.broker.Scrubber;
 import barnabas.broker.Shards;
-import barnabas.broker.balance.BalanceScheduler;
-import barnabas.broker.balance.ClusterTransfers;
-import barnabas.broker.balance.ClusterUsage;
-import barnabas.broker.balance.CopyReports;
-import barnabas.broker.balance.HandOver;
-import barnabas.broker.balance.PreferredLeaderRestorer;
-import barnabas.broker.balance.PublishedPlans;
-import barnabas.broker.balance.RecentUsage;
-import barnabas.broker.balance.ReplicaMoves;
-import barnabas.broker.balance.SuccessorChoice;
-import barnabas.broker.balance.TransferResponder;
-import barnabas.broker.balance.Transfers;
-import barnabas.broker.balance.UsageResponder;
-import barnabas.broker.transaction.TransactionRepair;
-import barnabas.cluster.BrokerRoles;
 import barnabas.cluster.ClusterFormationActor;
 import barnabas.cluster.Joining;
 import barnabas.cluster.LinkDowning;
 import barnabas.cluster.StartStatus;
 import barnabas.controller.ControllerApi;
 import barnabas.controller.ProducerIds;
+import barnabas.coordinator.CoordinatorKinds;
+import barnabas.coordinator.PartitionCoordinator;
+import barnabas.coordinator.RunningCoordinators;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.gateway.LeaderWaits;
@@ -54,25 +41,23 @@ import barnabas.log.producer.ProducerLimits;
 import barnabas.log.producer.ProducerMemory;
 import barnabas.management.ManagementServer;
 import barnabas.management.access.Tls;
+import barnabas.management.access.Visitors;
 import barnabas.metadata.MetadataImage;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
-import barnabas.model.TopicPartition;
 import barnabas.partition.FeedMemory;
 import barnabas.partition.FeedThrottle;
 import barnabas.partition.PartitionReplica;
-import barnabas.partition.Replica;
 import barnabas.partition.ReplicaCommand;
 import barnabas.partition.ReplicaContext;
 import barnabas.replication.ReplicationLinks;
 import barnabas.replication.TcpReplicationLinks;
+import barnabas.server.Capability.CoordinatedTopic;
 import barnabas.server.config.AkkaSettings;
 import barnabas.server.config.NodeConfig;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -81,14 +66,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.apache.kafka.common.internals.Topic;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the parts of a broker, and starts them in their order. Only the guardian uses this class. */
 final class NodeParts {
     private static final PartitionId METADATA_LOG = PartitionId.METADATA;
-
-    private static final String LEADER_BALANCE = "leader-balance";
 
     /** The part of the heap for batches that followers do not have yet. */
     private static final int FEEDS_HEAP_DIVISOR = 32;
@@ -106,17 +89,15 @@ final class NodeParts {
     private final Leaders leaders;
     private final BrokerActors actors;
     private final ClusterView cluster;
-    private final Transfers transfers;
-
-    private final ClusterUsage usage;
-
-    private final PublishedPlans plans = new PublishedPlans();
-
     private final long incarnation = clock.millis();
     private final Meters meters = new Meters();
     private final NodeCoordinators coordinators;
     private final NodeQueues queues;
     private final NodeTiering tiering;
+    private final NodeBalancing balancing;
+    private final List<Capability> capabilities;
+    private final CoordinatorKinds coordinatorKinds;
+    private final Readiness readiness;
     private final NodeMetadata metadata;
     private final NodeManagement management;
     private final Executor blocking;
@@ -151,27 +132,55 @@ final class NodeParts {
                 config.security(),
                 () -> metadata.controller() == null ? MetadataImage.EMPTY : cache.image(),
                 storage.events());
-        this.transfers = new ClusterTransfers(cluster, system.executionContext());
-        this.usage = new ClusterUsage(cluster, links::ask, links::nowMs);
-        UsageResponder.serve(links, directory::all, storage.directory().root());
-        CopyReports.serve(links, cache, directory);
-        this.blocking = AkkaSettings.blocking(system);
-        this.coordinators =
-                new NodeCoordinators(config, cache, directory, leaders, links, clockWatch, storage.events(), meters);
-        this.queues = new NodeQueues(
+        BrokerCore core = new BrokerCore(
                 system,
                 config,
+                storage,
+                links,
                 cluster,
                 directory,
-                links,
-                coordinators.groups(),
-                metadata::controller,
-                coldReads,
+                new RunningCoordinators(),
+                metadata,
                 clockWatch,
-                storage.events(),
                 meters);
-        this.tiering = new NodeTiering(config, storage, cluster, metadata, clockWatch);
-        this.replicas = new ReplicaContext(
+        this.blocking = core.blocking();
+        this.readiness = new Readiness(core);
+        this.coordinators = new NodeCoordinators(core);
+        this.queues = new NodeQueues(core, coordinators.groups(), coldReads);
+        this.tiering = new NodeTiering(core);
+        this.balancing = new NodeBalancing(core, this::coordinatedTopics);
+        Visitors visitors = new Visitors(
+                access.users(),
+                access.authorizer(),
+                config.security().names(),
+                config.brokerCertificates(),
+                storage.events(),
+                config.security().tokens());
+        this.capabilities = List.of(
+                coordinators,
+                queues,
+                tiering,
+                balancing,
+                new NodeTopics(core, balancing, produceGate),
+                new NodeMonitoring(core, readiness, settings, coordinators, queues, tiering, balancing));
+        this.coordinatorKinds = new CoordinatorKinds(
+                coordinatedTopics().stream()
+                        .collect(Collectors.toUnmodifiableMap(CoordinatedTopic::name, CoordinatedTopic::stateMachine)),
+                core.coordinators(),
+                clockWatch,
+                System::nanoTime);
+        this.management = new NodeManagement(core, visitors, readiness, capabilities);
+        this.replicas = replicaContext();
+    }
+
+    private List<CoordinatedTopic> coordinatedTopics() {
+        return capabilities.stream()
+                .flatMap(capability -> capability.coordinatedTopics().stream())
+                .toList();
+    }
+
+    private ReplicaContext replicaContext() {
+        return new ReplicaContext(
                 system,
                 config.brokerId(),
                 AkkaSettings.JOURNAL,
@@ -196,24 +205,6 @@ final class NodeParts {
                         new ProducerMemory(config.limits().producerBytes())),
                 coordinators.forPartitions(),
                 tiering.storage());
-        this.management = new NodeManagement(
-                system,
-                config,
-                storage,
-                cluster,
-                directory,
-                metadata,
-                coordinators,
-                queues,
-                transfers,
-                new RecentUsage(cache, usage),
-                produceGate,
-                meters,
-                settings,
-                clockWatch,
-                access,
-                plans,
-                tiering.upkeep());
     }
 
     /** Sends the last messages on the links, and closes them. */
@@ -249,7 +240,11 @@ final class NodeParts {
                             runTimeSettings::cleanerInterval);
                 }),
                 entityId -> replica(PartitionId.ofEntity(entityId)),
-                entityId -> coordinators.coordinator(PartitionId.ofEntity(entityId)));
+                entityId -> coordinator(PartitionId.ofEntity(entityId)));
+    }
+
+    private Behavior<PartitionCoordinator.Command> coordinator(PartitionId id) {
+        return coordinatorKinds.coordinator(id, () -> directory.find(id));
     }
 
     private Behavior<ReplicaCommand> replica(PartitionId id) {
@@ -263,7 +258,7 @@ final class NodeParts {
     CompletionStage<ControllerApi> startMetadata(ActorContext<?> context, Shards shards, CompletionStage<?> verified) {
         ActorRef<MembershipBridge.Command> bridge = Objects.requireNonNull(membershipBridge);
         ActorRef<CoordinatorStarts.Command> coordinatorStarts = context.spawn(
-                CoordinatorStarts.create(config.brokerId(), coordinators.kinds(), shards::startCoordinator),
+                CoordinatorStarts.create(config.brokerId(), coordinatorKinds, shards::startCoordinator),
                 "coordinator-starts");
         ControllerApi client = metadata.start(
                 context,
@@ -287,15 +282,12 @@ final class NodeParts {
                         tiering.upkeep(),
                         links));
         management.startResponders(context);
-        startUpkeep(context, client);
+        startClockChecks(context);
+        capabilities.forEach(capability -> capability.startUpkeep(context, client));
         return metadata.register(context, client, incarnation, verified);
     }
 
-    /** Starts what looks after the replicas: their data, their leaders, their moves and their transactions. */
-    private void startUpkeep(ActorContext<?> context, ControllerApi client) {
-        Scrubber scrubber = Scrubber.start(config.log().scrubber(), directory::all, meters::scrubbed);
-        system.getWhenTerminated().thenRun(scrubber::close);
-        context.spawn(TransferResponder.create(directory), TransferResponder.NAME);
+    private void startClockChecks(ActorContext<?> context) {
         context.spawn(
                 ClockResponder.create(new ClockResponder.Parts(
                         config.brokerId(),
@@ -303,40 +295,6 @@ final class NodeParts {
                         () -> features.others(config.brokerId(), ClockResponder.LEVEL),
                         broker -> actors.find(broker, ClockResponder.NAME))),
                 ClockResponder.NAME);
-        context.spawn(
-                PreferredLeaderRestorer.create(config.brokerId(), cache, directory, leaders, transfers),
-                LEADER_BALANCE);
-        context.spawn(ReplicaMoves.create(cache, directory, client), "replica-moves");
-        context.spawn(BalanceScheduler.create(balancerParts(client), plans), "balancer");
-        context.spawn(
-                TransactionRepair.create(
-                        config.transactions().repair(),
-                        new TransactionRepair.Parts(
-                                directory,
-                                coordinators.requests()::findHanging,
-                                coordinators.markers()::end,
-                                storage.events(),
-                                clock,
-                                System::nanoTime)),
-                "transaction-repair");
-    }
-
-    private BalanceScheduler.Parts balancerParts(ControllerApi client) {
-        return new BalanceScheduler.Parts(
-                cluster,
-                config.balance(),
-                Map.of(
-                        Topic.GROUP_METADATA_TOPIC_NAME, config.groups().offsetsReplicationFactor(),
-                        Topic.TRANSACTION_STATE_TOPIC_NAME,
-                                config.transactions().replicationFactor()),
-                metadata::voters,
-                () -> BrokerRoles.up(Cluster.get(system.classicSystem()).state()),
-                usage,
-                new CopyReports(links::ask),
-                client,
-                transfers,
-                storage.events(),
-                Pools.balancer());
     }
 
     /** Completes with the reason when {@code state.log} cannot be written any more. */
@@ -365,21 +323,8 @@ final class NodeParts {
                 && links.contacts().values().stream().anyMatch(ReplicationLinks.Contact::connected);
     }
 
-    /**
-     * Begins a hand-over of each partition that this broker leads. The successor is random, because it may not serve
-     * clients either. So a partition soon reaches a broker that does, if it has one.
-     */
     void giveAwayLeaderships() {
-        for (Replica replica : directory.all()) {
-            if (replica.snapshot().leading()) {
-                TopicPartition partition = replica.topicPartition();
-                List<BrokerId> others = new ArrayList<>(leaders.lastInSync(
-                        new PartitionId(partition.topic(), partition.partition(), replica.topicId())));
-                others.remove(config.brokerId());
-                Collections.shuffle(others);
-                others.stream().findFirst().ifPresent(replica::transfer);
-            }
-        }
+        balancing.giveAwayLeaderships();
     }
 
     /** Updates what a broker waits for that has a cluster, but does not serve clients yet. */
@@ -453,12 +398,12 @@ final class NodeParts {
                     runTimeSettings.setListeners(gateways);
                     return management.bind().thenApply(server -> new BoundListeners(gateways, server, config));
                 })
-                .whenComplete((servers, failed) -> management.setServing(failed == null));
+                .whenComplete((servers, failed) -> readiness.setServing(failed == null));
     }
 
     void reportStarted() {
         start.markServing();
-        tiering.startUpkeep(system);
+        capabilities.forEach(Capability::onServing);
         storage.events()
                 .emit(Event.of(EventKind.BROKER_STARTED, clock.millis(), "it has found its cluster and serves")
                         .took(clock.millis() - incarnation)
@@ -478,14 +423,8 @@ final class NodeParts {
      * {@code most} at the latest.
      */
     CompletionStage<Long> handOver(ActorContext<?> context, Duration most) {
-        management.setServing(false);
-        context.getChild(LEADER_BALANCE).ifPresent(context::stop);
-        SuccessorChoice successors = new SuccessorChoice(config.brokerId(), cache.image(), leaders, clock.millis());
-        return new HandOver(
-                        produceGate,
-                        replica -> successors.of(
-                                replica.topicId(), replica.topicPartition().partition()))
-                .handOverAll(directory.all(), clock.millis(), most);
+        readiness.setServing(false);
+        return balancing.handOver(context, produceGate, most);
     }
 
     /**
@@ -493,7 +432,7 @@ final class NodeParts {
      * answered, after {@code most} at the latest.
      */
     CompletionStage<Void> drain(BoundListeners servers, Duration most) {
-        management.setServing(false);
+        readiness.setServing(false);
         return servers.drain(most);
     }
 
@@ -509,7 +448,7 @@ final class NodeParts {
                 directory,
                 leaders,
                 leaderWaits,
-                transfers,
+                balancing.transfers(),
                 controller,
                 config.security().authorization(),
                 access.usage(),

@@ -1,10 +1,7 @@
 package barnabas.server;
 
-import akka.actor.typed.ActorSystem;
-import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
-import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.queue.ClusterShareLeaders;
 import barnabas.broker.queue.ClusterShareStore;
 import barnabas.broker.queue.DeadLetterTopics;
@@ -17,60 +14,69 @@ import barnabas.broker.queue.RedeliveryCleanup;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.broker.queue.ShareRequests;
 import barnabas.broker.queue.ShareStore;
-import barnabas.controller.ControllerApi;
 import barnabas.coordinator.group.GroupCoordinators;
-import barnabas.events.Events;
-import barnabas.log.WallClock;
+import barnabas.events.AuditLog;
+import barnabas.management.deadletters.DeadLettersApi;
+import barnabas.management.groups.GroupsApi;
+import barnabas.management.http.Subject;
 import barnabas.management.messages.TopicRecords;
 import barnabas.metadata.TopicImage;
-import barnabas.metrics.Meters;
 import barnabas.model.TopicIdPartition;
-import barnabas.replication.ReplicationLinks;
 import barnabas.server.config.NodeConfig;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
-import org.jspecify.annotations.Nullable;
 
 /** The share partitions that a broker leads, and what connects them with coordinators and other brokers. */
-final class NodeQueues {
-    private final MetadataCache cache;
+final class NodeQueues implements Capability {
+    private final BrokerCore core;
+    private final GroupCoordinators groups;
 
     private final Queues queues;
     private final ShareLeaders shareLeaders;
 
-    NodeQueues(
-            ActorSystem<?> system,
-            NodeConfig config,
-            ClusterView cluster,
-            ReplicaDirectory replicas,
-            ReplicationLinks links,
-            GroupCoordinators groups,
-            Supplier<@Nullable ControllerApi> controller,
-            Executor coldReads,
-            WallClock clock,
-            Events events,
-            Meters meters) {
+    NodeQueues(BrokerCore core, GroupCoordinators groups, Executor coldReads) {
+        this.core = core;
+        this.groups = groups;
+        NodeConfig config = core.config();
         Map<String, String> brokerKeys = BrokerKeys.of(config);
-        Leaders leaders = cluster.leaders();
-        this.cache = cluster.metadata();
+        Leaders leaders = core.cluster().leaders();
+        MetadataCache cache = core.cache();
         QueueConfigs configs = new QueueConfigs(brokerKeys, config.groups().shareMemoryBytes());
-        ShareRequests requests = new ShareRequests(config.brokerId(), cache, links);
+        ShareRequests requests = new ShareRequests(config.brokerId(), cache, core.links());
         ShareStore store = new ClusterShareStore(requests, cache, leaders, groups::openShare, groups::saveShare);
         DeadLetters deadLetters = new DeadLetterWriter(
-                new DeadLetterTopics(config.brokerId(), brokerKeys, cache, leaders, controller),
-                replicas::find,
-                new TopicRecords(cluster)::append,
+                new DeadLetterTopics(config.brokerId(), brokerKeys, cache, leaders, core.metadata()::controller),
+                core.replicas()::find,
+                new TopicRecords(core.cluster())::append,
                 coldReads,
-                clock,
-                events);
+                core.clock(),
+                core.events());
         this.queues = new Queues(
-                system,
-                new QueueContext(cache, replicas::find, configs, store, deadLetters, clock, coldReads, events, meters));
+                core.system(),
+                new QueueContext(
+                        cache,
+                        core.replicas()::find,
+                        configs,
+                        store,
+                        deadLetters,
+                        core.clock(),
+                        coldReads,
+                        core.events(),
+                        core.meters()));
         this.shareLeaders = new ClusterShareLeaders(requests, cache, leaders, queues);
         groups.afterShareResets(shareLeaders::drop, new RedeliveryCleanup(requests, cache, leaders, groups)::onDeleted);
-        links.addLeaderListener(this::onLeaderAnnounced);
+        core.links().addLeaderListener(this::onLeaderAnnounced);
+    }
+
+    /** The routes for groups are here, because they also show share groups. */
+    @Override
+    public List<Subject> subjects() {
+        AuditLog auditLog = core.metadata().auditLog();
+        return List.of(
+                new GroupsApi(core.cluster(), groups, core.replicas(), shareLeaders, auditLog, core.blocking()),
+                new DeadLettersApi(core.cluster(), shareLeaders, auditLog, core.blocking()));
     }
 
     /** The share partitions of this broker. */
@@ -85,7 +91,7 @@ final class NodeQueues {
 
     /** A failed save need not wait for its next attempt if there is a new coordinator (rule Q18). */
     private void onLeaderAnnounced(TopicIdPartition partition) {
-        TopicImage topic = cache.image().topic(partition.topicId());
+        TopicImage topic = core.cluster().image().topic(partition.topicId());
         if (topic != null && topic.name().equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
             queues.coordinatorFound();
         }

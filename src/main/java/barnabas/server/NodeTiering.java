@@ -3,9 +3,10 @@ package barnabas.server;
 import akka.actor.typed.ActorSystem;
 import barnabas.broker.ClusterView;
 import barnabas.broker.SwitchOffCheck;
-import barnabas.log.WallClock;
 import barnabas.log.file.DurableFiles;
 import barnabas.log.file.StorageException;
+import barnabas.management.http.Subject;
+import barnabas.management.tiering.TieringApi;
 import barnabas.server.config.NodeConfig;
 import barnabas.store.NoStore;
 import barnabas.store.ObjectStore;
@@ -14,19 +15,25 @@ import barnabas.tier.StoreUpkeep;
 import barnabas.tier.TieredStorage;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Creates the tiered storage of a broker. It does not touch a store that may hang, so the broker starts without it
  * (rule U23).
  */
-final class NodeTiering {
+final class NodeTiering implements Capability {
     private static final Duration TICK = Duration.ofSeconds(5);
 
+    private final BrokerCore core;
     private final ObjectStore store;
     private final TieredStorage storage;
     private final StoreUpkeep upkeep;
 
-    NodeTiering(NodeConfig config, NodeStorage disk, ClusterView cluster, NodeMetadata metadata, WallClock clock) {
+    NodeTiering(BrokerCore core) {
+        this.core = core;
+        NodeConfig config = core.config();
+        NodeStorage disk = core.storage();
+        ClusterView cluster = core.cluster();
         this.store = open(config);
         this.storage = new TieredStorage(
                 store,
@@ -34,10 +41,10 @@ final class NodeTiering {
                         config.brokerId(),
                         disk::clusterId,
                         cluster::online,
-                        new SwitchOffCheck(cluster::image, metadata::controller)::confirmOff,
+                        new SwitchOffCheck(cluster::image, core.metadata()::controller)::confirmOff,
                         () -> disk.directory().meta().formatVersion(),
                         disk.events(),
-                        clock),
+                        core.clock()),
                 config.tiering().cacheBytes());
         this.upkeep = new StoreUpkeep(
                 storage,
@@ -56,8 +63,15 @@ final class NodeTiering {
         return upkeep;
     }
 
-    /** Call this when the broker serves. It can start again within its process, so the store is closed with it. */
-    void startUpkeep(ActorSystem<?> system) {
+    @Override
+    public List<Subject> subjects() {
+        return List.of(new TieringApi(core.cluster(), core.replicas(), upkeep::health, core.blocking()));
+    }
+
+    /** The broker can start again within its process, so the store is closed with its actor system. */
+    @Override
+    public void onServing() {
+        ActorSystem<?> system = core.system();
         if (storage.hasStore()) {
             system.scheduler().scheduleWithFixedDelay(Duration.ZERO, TICK, upkeep::tick, system.executionContext());
             system.getWhenTerminated().thenRun(store::close);

@@ -27,7 +27,7 @@ final class StorePresence {
     /** Writes this broker's mark, and tries each other kind of request, so that a missing permission shows at once. */
     void probe() throws IOException {
         String own = keys().broker(broker.id());
-        marks(); // BEFORE the write, with which some servers would create a bucket whose name is misspelt
+        listBrokerMarks(); // BEFORE the write, with which some servers would create a bucket whose name is misspelt
         store.put(own, ObjectStore.Content.EMPTY);
         store.get(own, 0, 1);
         store.delete(own + ".probe");
@@ -35,7 +35,7 @@ final class StorePresence {
 
     /** Writes this broker's mark if the store has lost it. Returns the brokers that are online, and have none. */
     List<BrokerId> refresh() throws IOException {
-        Set<String> marks = marks();
+        Set<String> marks = listBrokerMarks();
         String own = keys().broker(broker.id());
         if (!marks.contains(own)) {
             store.put(own, ObjectStore.Content.EMPTY);
@@ -55,7 +55,7 @@ final class StorePresence {
      * Whether these brokers, and all that are online, have left their marks in this store. Reports those that have not.
      */
     boolean isSharedBy(Set<BrokerId> replicas) throws StoreException {
-        List<BrokerId> missing = unmarked(marks(), replicas);
+        List<BrokerId> missing = unmarked(listBrokerMarks(), replicas);
         if (!missing.isEmpty()) {
             String cause = "the store " + store + " has no mark of the brokers " + missing
                     + ", so no local segment is deleted: give all brokers the same tiering.store";
@@ -65,7 +65,7 @@ final class StorePresence {
         return missing.isEmpty();
     }
 
-    private Set<String> marks() throws StoreException {
+    private Set<String> listBrokerMarks() throws StoreException {
         return store.list(keys().brokers()).stream()
                 .map(ObjectStore.Listed::key)
                 .collect(Collectors.toSet());

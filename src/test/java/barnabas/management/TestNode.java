@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.access.Authorizer;
@@ -15,6 +16,7 @@ import barnabas.broker.ClusterView;
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
+import barnabas.broker.RecordDeletion;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
@@ -24,16 +26,30 @@ import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.events.Event;
 import barnabas.events.EventLog;
+import barnabas.events.Events;
 import barnabas.log.flush.FlushCounters;
 import barnabas.management.access.Access;
 import barnabas.management.access.Tls;
 import barnabas.management.access.Visitors;
+import barnabas.management.balance.BalanceApi;
+import barnabas.management.clients.ClientsApi;
+import barnabas.management.cluster.ClusterApi;
+import barnabas.management.configs.ConfigsApi;
+import barnabas.management.deadletters.DeadLettersApi;
+import barnabas.management.emptying.EmptyingApi;
+import barnabas.management.events.EventsApi;
+import barnabas.management.groups.GroupsApi;
 import barnabas.management.http.Subject;
+import barnabas.management.load.LoadApi;
+import barnabas.management.messages.MessagesApi;
+import barnabas.management.metrics.MetricsApi;
 import barnabas.management.metrics.QueueUsage;
+import barnabas.management.tiering.TieringApi;
+import barnabas.management.topics.TopicsApi;
+import barnabas.management.transactions.TransactionsApi;
 import barnabas.metadata.TopicDefaults;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
-import barnabas.server.ManagementSubjects;
 import barnabas.tier.StoreHealth;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -58,6 +74,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node with production settings on free ports, without a broker. The test sets the data that it serves. */
@@ -117,33 +135,7 @@ public final class TestNode implements AutoCloseable {
                         .resolve());
         ClusterView cluster = new ClusterView(
                 SELF, metadata, leaders, broker -> OptionalInt.empty(), this::responder, system.scheduler());
-        this.subjects = new ManagementSubjects(
-                        system,
-                        cluster,
-                        replicas,
-                        coordinators,
-                        transactionCoordinators,
-                        shareLeaders,
-                        new QueueUsage(() -> 0, () -> 0),
-                        () -> controller,
-                        List::of,
-                        (moves, timeout) -> transfers.transfer(moves, timeout),
-                        plans,
-                        new RecentUsage(metadata, this::report, late -> {}, Runnable::run),
-                        new ProduceGate(),
-                        meters,
-                        new FlushCounters(() -> 0),
-                        () -> new StoreHealth(null, null, List.of(), List.of(), Map.of()),
-                        filter -> new EventLog.Found(List.of(), 0),
-                        topic -> 1,
-                        Duration.ofMinutes(15),
-                        Map.of("log.retention.ms", "259200000"),
-                        new TopicDefaults(1, 3, 1),
-                        changes::add,
-                        Authorizer.Mode.ON,
-                        new Status(),
-                        system.executionContext())
-                .create();
+        this.subjects = subjects(cluster);
         subjects.forEach(subject -> subject.responders()
                 .forEach(
                         (name, behavior) -> responds(SELF, name, system.systemActorOf(behavior, name, Props.empty()))));
@@ -156,31 +148,60 @@ public final class TestNode implements AutoCloseable {
                 : CompletableFuture.completedFuture(report);
     }
 
-    private final class Status implements ManagementSubjects.Status {
-        @Override
-        public boolean isReady() {
-            return serving;
-        }
-
-        @Override
-        public @Nullable String waitsFor() {
-            return waitsFor;
-        }
-
-        @Override
-        public Optional<String> clockDoubt() {
-            return Optional.empty();
-        }
-
-        @Override
-        public List<String> securityWarnings() {
-            return List.of("the port is open");
-        }
-
-        @Override
-        public CompletionStage<List<String>> unansweredSeeds() {
-            return CompletableFuture.completedFuture(List.of("log-3:8558"));
-        }
+    /** All subjects that a broker has. {@code OpenApiTest} fails if one is missing. */
+    private List<Subject> subjects(ClusterView cluster) {
+        RecentUsage recent = new RecentUsage(metadata, this::report, late -> {}, Runnable::run);
+        Map<String, String> brokerKeys = Map.of("log.retention.ms", "259200000");
+        Supplier<StoreHealth> store = () -> new StoreHealth(null, null, List.of(), List.of(), Map.of());
+        Executor blocking = system.executionContext();
+        Events auditLog = changes::add;
+        return List.of(
+                new ClusterApi(
+                        cluster,
+                        recent,
+                        () -> controller,
+                        List::of,
+                        () -> waitsFor,
+                        () -> List.of("the port is open"),
+                        auditLog),
+                new TopicsApi(
+                        cluster,
+                        replicas,
+                        recent,
+                        () -> controller,
+                        (moves, timeout) -> transfers.transfer(moves, timeout),
+                        auditLog),
+                new ConfigsApi(cluster, brokerKeys, new TopicDefaults(1, 3, 1), recent, () -> controller),
+                new ClientsApi(metadata, Authorizer.Mode.ON),
+                new MessagesApi(cluster, replicas, new ProduceGate(), meters, system, blocking),
+                new EmptyingApi(cluster, new RecordDeletion(SELF, metadata, replicas, brokerKeys), auditLog),
+                new GroupsApi(cluster, coordinators, replicas, shareLeaders, auditLog, blocking),
+                new DeadLettersApi(cluster, shareLeaders, auditLog, blocking),
+                new TransactionsApi(cluster, transactionCoordinators, replicas),
+                new EventsApi(cluster, filter -> new EventLog.Found(List.of(), 0), system, blocking),
+                new LoadApi(cluster, coordinators, replicas, meters, Optional::empty, blocking),
+                new BalanceApi(
+                        cluster,
+                        plans,
+                        () -> controller,
+                        () -> CompletableFuture.completedFuture(List.of("log-3:8558")),
+                        blocking),
+                new TieringApi(cluster, replicas, store, blocking),
+                new MetricsApi(
+                        cluster,
+                        plans,
+                        replicas,
+                        coordinators,
+                        transactionCoordinators,
+                        shareLeaders,
+                        new QueueUsage(() -> 0, () -> 0),
+                        meters,
+                        new FlushCounters(() -> 0),
+                        store,
+                        topic -> 1,
+                        Duration.ofMinutes(15),
+                        () -> serving,
+                        system.dispatchers().lookup(DispatcherSelector.blocking())));
     }
 
     /** Sets the actor that a broker has under a name. */

@@ -200,7 +200,7 @@ class RemoteReadTest {
             for (long start : new long[] {0, 7, 50, 109}) {
                 assertThat(result(tiered.deleteRecords(start).toCompletableFuture()))
                         .isEqualTo(result(plain.deleteRecords(start).toCompletableFuture()));
-                assertThat(tiered.isOnlyInStore(start)).isTrue();
+                assertThat(tiered.store().hasOnlyCopyOf(start)).isTrue();
                 assertThat(tiered.snapshot()).isEqualTo(plain.snapshot());
                 for (long from = start; from < plain.snapshot().latestOffset(); from += 23) {
                     assertThat(read(tiered, from, READ_COMMITTED)).isEqualTo(read(plain, from, READ_COMMITTED));
@@ -236,7 +236,7 @@ class RemoteReadTest {
         long newestOfFirstSegment =
                 Long.parseLong(objects().get(0).getFileName().toString().split("_", -1)[4]);
 
-        assertThat(tiered.estimateTimeInStore(0)).hasValue(newestOfFirstSegment);
+        assertThat(tiered.store().estimateTime(0)).hasValue(newestOfFirstSegment);
     }
 
     /** Rules U5, U6. */
@@ -263,7 +263,7 @@ class RemoteReadTest {
         applyRetentionUntil(
                 "objects are deleted",
                 () -> offset(tiered, -2) > 0 && baseOffset(objects().get(0)) == offset(tiered, -2));
-        assertThat(tiered.isOnlyInStore(offset(tiered, -2))).isTrue();
+        assertThat(tiered.store().hasOnlyCopyOf(offset(tiered, -2))).isTrue();
         assertThat(read(tiered, offset(tiered, -2), READ_UNCOMMITTED)).isNotEmpty();
     }
 
@@ -321,7 +321,7 @@ class RemoteReadTest {
     @Test
     void withoutCopyingTheStoreIsStillReadAndItsRetentionGoesOn() throws IOException {
         keepOnlyTheTail();
-        await("nothing waits").until(() -> tiered.remoteStatus().lagBytes() == 0);
+        await("nothing waits").until(() -> tiered.store().status().lagBytes() == 0);
         List<Path> before = objects();
 
         switchTo(Mode.READ_ONLY, 9000);
@@ -331,7 +331,7 @@ class RemoteReadTest {
         assertThat(offset(tiered, -2)).isLessThan(offset(tiered, -4));
         assertThat(fetch(tiered, offset(tiered, -4) - 1, READ_UNCOMMITTED).error())
                 .isEqualTo(Errors.NONE);
-        assertThat(tiered.remoteStatus().lagBytes()).isZero();
+        assertThat(tiered.store().status().lagBytes()).isZero();
         await().ignoreExceptions().untilAsserted(() -> assertThat(objects()).isSubsetOf(before));
     }
 
@@ -392,11 +392,11 @@ class RemoteReadTest {
                 .until(() -> tiered.fetch(harmed, -1, 1, true).error(), error -> error != Errors.OFFSET_NOT_AVAILABLE);
         assertThat(loaded).isEqualTo(Errors.CORRUPT_MESSAGE);
         assertThat(tiered.damaged()).isFalse();
-        assertThat(tiered.remoteStatus().damage()).contains("offsets " + harmed + "-");
+        assertThat(tiered.store().status().damage()).contains("offsets " + harmed + "-");
 
         result(tiered.deleteRecords(next).toCompletableFuture());
         assertThat(read(tiered, next, READ_UNCOMMITTED)).isNotEmpty();
-        await("the damage is given up").until(() -> tiered.remoteStatus().damage() == null);
+        await("the damage is given up").until(() -> tiered.store().status().damage() == null);
     }
 
     @ParameterizedTest
@@ -407,11 +407,12 @@ class RemoteReadTest {
         Path backup = Files.copy(object, dir.resolve("backup"));
         harm.apply(object, backup);
         fetch(tiered, baseOffset(object), READ_UNCOMMITTED);
-        assertThat(tiered.remoteStatus().damage()).isNotNull();
+        assertThat(tiered.store().status().damage()).isNotNull();
 
         Files.move(backup, object, StandardCopyOption.ATOMIC_MOVE);
 
-        applyRetentionUntil("the damage has ended", () -> tiered.remoteStatus().damage() == null);
+        applyRetentionUntil(
+                "the damage has ended", () -> tiered.store().status().damage() == null);
     }
 
     /** Rule U8. */
@@ -444,11 +445,11 @@ class RemoteReadTest {
         assertThat(tiered.fetch(0, -1, 1000, true).error()).isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
         assertThat(offset(tiered, -4)).isEqualTo(localStart);
 
-        assertThat(tiered.remoteStatus().lags()).isTrue();
+        assertThat(tiered.store().status().lags()).isTrue();
 
         Files.move(dir.resolve("unmounted"), store);
         keepOnlyTheTail();
-        await("nothing waits").until(() -> tiered.remoteStatus().lagBytes() == 0);
+        await("nothing waits").until(() -> tiered.store().status().lagBytes() == 0);
         assertThat(read(tiered, 0, READ_UNCOMMITTED)).first().asString().startsWith("0 ");
     }
 

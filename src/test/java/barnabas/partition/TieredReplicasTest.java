@@ -72,7 +72,7 @@ class TieredReplicasTest extends ThreeReplicas {
 
     private RemoteStatus awaitStatus(ReplicaHost host) {
         return await("the leader has compared the store with its log")
-                .until(replicas.get(host)::remoteStatus, status -> status != null && status.remoteEnd() != null);
+                .until(replicas.get(host).store()::status, status -> status != null && status.remoteEnd() != null);
     }
 
     private void awaitUploads(ReplicaHost host) {
@@ -168,7 +168,7 @@ class TieredReplicasTest extends ThreeReplicas {
         question.complete(true);
 
         await("the former leader has stepped down")
-                .until(() -> replicas.get(leader).remoteStatus() == null);
+                .until(() -> replicas.get(leader).store().status() == null);
         assertThat(objects(".segment")).containsAll(before);
     }
 
@@ -212,7 +212,7 @@ class TieredReplicasTest extends ThreeReplicas {
 
         await("the local start has moved").until(() -> {
             actors.get(leader).tell(new ReplicaCommand.ApplyRetention(true));
-            return follower.isOnlyInStore(0);
+            return follower.store().hasOnlyCopyOf(0);
         });
 
         assertThat(follower.fetchToSend(0, -1, 1000, true, IsolationLevel.READ_UNCOMMITTED)

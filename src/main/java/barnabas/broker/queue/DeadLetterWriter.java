@@ -90,7 +90,7 @@ public final class DeadLetterWriter implements DeadLetters {
         Replica replica = replicas.apply(source);
         return replica == null || records.isEmpty() || !settings.deadLetterCopies()
                 ? CompletableFuture.completedFuture(true)
-                : replica.load(records.get(0).offset(), STORE_WAIT);
+                : replica.store().load(records.get(0).offset(), STORE_WAIT);
     }
 
     private synchronized CompletionStage<Void> awaitTurn() {

@@ -109,7 +109,8 @@ final class LogReads {
     /** Clients would ask again at once, for as long as the store takes (rule U31). */
     private boolean isOnlyInStore(Part part) {
         Replica replica = replicas.apply(part.log().partition());
-        return replica != null && part.ranges().stream().anyMatch(range -> replica.isOnlyInStore(range.first()));
+        return replica != null
+                && part.ranges().stream().anyMatch(range -> replica.store().hasOnlyCopyOf(range.first()));
     }
 
     private @Nullable Batches tryRead(List<Part> parts, int maxBytes, boolean atLeastOne, boolean mayBlock) {

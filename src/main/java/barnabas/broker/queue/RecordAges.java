@@ -71,9 +71,9 @@ final class RecordAges {
 
     /** When the oldest record from an offset on is due; or {@link Now#NEVER}, or {@link ShareStatus#AGE_UNKNOWN}. */
     long oldestDueMs(TopicIdPartition partition, Replica replica, LogState log, long from) throws IOException {
-        if (replica.isOnlyInStore(from)) {
+        if (replica.store().hasOnlyCopyOf(from)) {
             // Each scrape would download a block (rule U14).
-            OptionalLong time = replica.estimateTimeInStore(from);
+            OptionalLong time = replica.store().estimateTime(from);
             return time.isPresent() ? afterGroupDelay(time.getAsLong()) : ShareStatus.AGE_UNKNOWN;
         }
         // A timestamp in the future must not hide the age of the batches after it.
@@ -117,7 +117,7 @@ final class RecordAges {
 
     /** Empty unless the group's delay stops the cursor (rule Q27). */
     Optional<ShareWait> groupDelayAt(Replica replica, LogState log, long cursor) throws IOException {
-        BatchHeader batch = settings.delayMs() == 0 || replica.isOnlyInStore(cursor)
+        BatchHeader batch = settings.delayMs() == 0 || replica.store().hasOnlyCopyOf(cursor)
                 ? null
                 : findBatch(replica, log, cursor, any -> true);
         if (batch == null || batch.maxTimestamp() <= nowMs - settings.delayMs()) {

@@ -117,7 +117,7 @@ final class FetchReader {
             boolean atLeastOne = bytes == 0 && allowance.atLeastOne();
             Optional<BrokerId> nearer = !allowance.rack().isEmpty()
                             && found.replica().snapshot().leading()
-                            && !found.replica().isOnlyInStore(fetch.offset())
+                            && !found.replica().store().hasOnlyCopyOf(fetch.offset())
                     ? readReplicas.of(partitions, image, fetch.key(), allowance.rack())
                     : Optional.empty();
             PartitionResult result = read(
@@ -210,7 +210,7 @@ final class FetchReader {
         if (found.error() == Errors.NOT_LEADER_OR_FOLLOWER
                 && !allowance.rack().isEmpty()
                 && replica.isInSyncFollower()
-                && !replica.isOnlyInStore(fetch.offset())) {
+                && !replica.store().hasOnlyCopyOf(fetch.offset())) {
             found = atEndOfFollower(replica.snapshot(), fetch.offset());
         }
         PartitionData data = new PartitionData()

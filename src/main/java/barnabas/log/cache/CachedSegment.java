@@ -56,7 +56,7 @@ public final class CachedSegment implements ReadableFile {
         if (cached.size() == bytes) {
             cache.add(this);
         }
-        if (!queued && cached.endOfFullChunks() > cached.start() && cache.isDue(cached.size())) {
+        if (!queued && cached.endOfFullChunks() > cached.start() && cache.shouldWriteOut(cached.size())) {
             queued = true;
             cache.queue(this);
         }

@@ -101,7 +101,7 @@ public final class WriteCache {
         return List.copyOf(segments);
     }
 
-    boolean isDue(long cachedBytes) {
+    boolean shouldWriteOut(long cachedBytes) {
         return cachedBytes >= limits.writeBytes()
                 || (cachedBytes >= limits.writeBytes() / EARLY_WRITE_DIVISOR && pool.isThreeQuartersFull());
     }

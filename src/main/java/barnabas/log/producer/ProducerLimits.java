@@ -19,11 +19,11 @@ public record ProducerLimits(int perLogMax, Supplier<Duration> age, ProducerMemo
 
     /** Creates the producer states of a log. They are empty, and replace the former ones of the same log. */
     public ProducerStates createStates(Object log) {
-        return new ProducerStates(perLogMax, age, memory.newShare(log));
+        return new ProducerStates(perLogMax, age, memory.newAccount(log));
     }
 
     /** Creates producer states for reading through a log. They do not count in the broker's memory. */
     public ProducerStates createUncounted() {
-        return new ProducerStates(perLogMax, age, new ProducerMemory(memory.bytesMax()).newShare(this));
+        return new ProducerStates(perLogMax, age, new ProducerMemory(memory.bytesMax()).newAccount(this));
     }
 }

@@ -25,7 +25,7 @@ public final class ProducerMemory {
 
     private final long bytesMax;
     private final AtomicLong bytes = new AtomicLong();
-    private final Map<Object, Share> shares = new ConcurrentHashMap<>();
+    private final Map<Object, LogAccount> accounts = new ConcurrentHashMap<>();
     private volatile long fairShare;
     private volatile long bytesAtCompute = Long.MIN_VALUE / 2;
 
@@ -34,7 +34,7 @@ public final class ProducerMemory {
     }
 
     /** The memory that one log uses. Only one thread may use it at a time. */
-    final class Share {
+    final class LogAccount {
         private long used;
         private boolean ended;
 
@@ -60,21 +60,21 @@ public final class ProducerMemory {
         }
     }
 
-    /** Creates the share of a log. It replaces the former share of the same log. */
-    Share newShare(Object log) {
-        Share share = new Share();
-        Share former = shares.put(log, share);
+    /** Creates the account of a log. It replaces the former account of the same log. */
+    LogAccount newAccount(Object log) {
+        LogAccount account = new LogAccount();
+        LogAccount former = accounts.put(log, account);
         if (former != null) {
             former.end();
         }
-        return share;
+        return account;
     }
 
-    /** Releases the share of a log. Call this when the log is deleted. */
+    /** Releases the account of a log. Call this when the log is deleted. */
     public void release(Object log) {
-        Share share = shares.remove(log);
-        if (share != null) {
-            share.end();
+        LogAccount account = accounts.remove(log);
+        if (account != null) {
+            account.end();
         }
     }
 
@@ -103,7 +103,8 @@ public final class ProducerMemory {
 
     /** How much each of the largest logs may use, so that all others keep what they have. */
     private long compute() {
-        long[] used = shares.values().stream().mapToLong(Share::used).sorted().toArray();
+        long[] used =
+                accounts.values().stream().mapToLong(LogAccount::used).sorted().toArray();
         long left = bytesMax;
         for (int i = 0; i < used.length; i++) {
             long equal = left / (used.length - i);

@@ -129,7 +129,7 @@ public final class ProducerStates {
 
     private final int producersMax;
     private final Supplier<Duration> expiry;
-    private final ProducerMemory.Share memory;
+    private final ProducerMemory.LogAccount memory;
     private long bytes;
     /** The producer that has been silent longest comes first. */
     private LinkedHashMap<Long, ProducerEntry> producers = new LinkedHashMap<>();
@@ -137,7 +137,7 @@ public final class ProducerStates {
     private OpenTransactions transactions = new OpenTransactions();
 
     /** {@link ProducerLimits} creates these. */
-    ProducerStates(int producersMax, Supplier<Duration> expiry, ProducerMemory.Share memory) {
+    ProducerStates(int producersMax, Supplier<Duration> expiry, ProducerMemory.LogAccount memory) {
         this.producersMax = producersMax;
         this.expiry = expiry;
         this.memory = memory;

@@ -49,9 +49,9 @@ final class ConsumerLag {
             throws IOException {
         long offset = from;
         for (int reads = 0; offset < log.latestOffset(); reads++) {
-            if (replica.isOnlyInStore(offset)) {
+            if (replica.store().hasOnlyCopyOf(offset)) {
                 // Each scrape would download a block (rule U14).
-                OptionalLong time = replica.estimateTimeInStore(offset);
+                OptionalLong time = replica.store().estimateTime(offset);
                 return time.isPresent() ? Math.max(0, nowMs - time.getAsLong()) / 1000.0 : null;
             }
             IsolationLevel isolation =

@@ -149,7 +149,7 @@ public final class MessagesResponder {
                 : parts.replica(read.topic(), read.from().get(0).partition());
         return replica == null
                 ? CompletableFuture.completedFuture(true)
-                : replica.load(read.from().get(0).offset(), STORE_WAIT);
+                : replica.store().load(read.from().get(0).offset(), STORE_WAIT);
     }
 
     private static Batches batches(Parts parts, Read read) {

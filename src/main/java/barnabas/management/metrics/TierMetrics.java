@@ -34,7 +34,7 @@ record TierMetrics(ReplicaDirectory replicas, Supplier<StoreHealth> store) {
         health.traffic().forEach((topic, traffic) -> addTraffic(families, topic, traffic));
         Map<String, List<RemoteStatus>> byTopic = new HashMap<>();
         for (Replica replica : replicas.all()) {
-            RemoteStatus status = replica.remoteStatus();
+            RemoteStatus status = replica.store().status();
             if (status != null) {
                 byTopic.computeIfAbsent(replica.topicPartition().topic(), first -> new ArrayList<>())
                         .add(status);

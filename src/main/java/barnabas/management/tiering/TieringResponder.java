@@ -91,7 +91,8 @@ record TieringResponder(BrokerId self, ReplicaDirectory replicas, Supplier<Store
     private List<TieredPartition> led(Predicate<TopicPartition> wanted) {
         List<TieredPartition> led = new ArrayList<>();
         for (Replica replica : replicas.all()) {
-            RemoteStatus status = wanted.test(replica.topicPartition()) ? replica.remoteStatus() : null;
+            RemoteStatus status =
+                    wanted.test(replica.topicPartition()) ? replica.store().status() : null;
             if (status != null) {
                 led.add(TieredPartition.of(replica.topicPartition(), status));
             }
