@@ -27,6 +27,7 @@
     <akka-management.version>1.4.0</akka-management.version>
     <kafka.version>4.3.1</kafka.version>
     <jackson.version>2.21.8</jackson.version>
+    <avro.version>1.12.2</avro.version>
     <aws.version>2.59.7</aws.version>
     <lz4.version>1.11.4</lz4.version>
     <picocli.version>4.7.7</picocli.version>
@@ -361,6 +362,18 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <version>${jspecify.version}</version>
+    </dependency>
+    <!-- For the schema registry, which only parses and compares schemas. Avro's files need the excluded libraries. -->
+    <dependency>
+      <groupId>org.apache.avro</groupId>
+      <artifactId>avro</artifactId>
+      <version>${avro.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- For a bucket as the store of tiered topics. These jars come last, so that other classes are found sooner. -->
     <dependency>

@@ -8,6 +8,7 @@ import barnabas.architecture.SourceRules;
 import barnabas.architecture.SourceTree;
 import barnabas.architecture.SourceTree.Source;
 import barnabas.consensus.Input;
+import barnabas.model.InternalTopicNames;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -19,6 +20,7 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.kafka.common.internals.Topic;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -74,6 +76,29 @@ class ArchitectureTest {
     @Test
     void onlyTheJournalAppendsToTheLog() {
         RULES.onlyJournalAppends().check(classes);
+    }
+
+    /** A broker must not load the libraries of schemas at its start. */
+    @Test
+    void onlyFormatUsesAvro() {
+        ArchRuleDefinition.noClasses()
+                .that()
+                .resideOutsideOfPackage("barnabas.format..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.apache.avro..")
+                .check(classes);
+    }
+
+    /** Kafka's method does not know the topic of the schemas (rule R2). */
+    @Test
+    void onlyOneClassAsksKafkaWhetherATopicIsInternal() {
+        ArchRuleDefinition.noClasses()
+                .that()
+                .doNotBelongToAnyOf(InternalTopicNames.class)
+                .should()
+                .callMethod(Topic.class, "isInternal", String.class)
+                .check(classes);
     }
 
     /** Applications get the journal in a jar of its own, which depends on the client's jar and on Akka Persistence. */

@@ -20,10 +20,15 @@ public record DeletedTopics(ControllerApi controller) {
         if (result != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
             return CompletableFuture.completedFuture(result);
         }
+        return isUnknownToController(topic).thenApply(isUnknown -> isUnknown ? Errors.NONE : result);
+    }
+
+    /** Completes with false if the topic exists, and also if the controller does not answer. Never fails. */
+    public CompletionStage<Boolean> isUnknownToController(String topic) {
         // This validation changes nothing, and controllers of every version answer it.
         return controller
                 .createPartitions(List.of(new MorePartitions(topic, 0, List.of())), true, ANSWER_MAX)
                 .handle((outcomes, failure) ->
-                        outcomes != null && outcomes.get(0).error() == result ? Errors.NONE : result);
+                        outcomes != null && outcomes.get(0).error() == Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 }

@@ -6,6 +6,7 @@ import barnabas.events.ChangeEvents;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
 import barnabas.partition.Replica.DeletedRecords;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -35,7 +35,7 @@ public record RecordDeletion(
 
     /** Why no record of this topic can be deleted, or NONE. */
     public Errors refusal(TopicImage topic) {
-        if (Topic.isInternal(topic.name())) {
+        if (InternalTopicNames.isInternal(topic.name())) {
             return Errors.INVALID_TOPIC_EXCEPTION;
         }
         TopicSettings settings =
@@ -80,7 +80,7 @@ public record RecordDeletion(
     }
 
     private Errors refusal(MetadataImage image, PartitionId partition, long offset) {
-        if (Topic.isInternal(partition.topic())) {
+        if (InternalTopicNames.isInternal(partition.topic())) {
             return Errors.INVALID_TOPIC_EXCEPTION;
         }
         TopicImage topic = image.topic(partition.topicId());

@@ -17,6 +17,7 @@ import barnabas.cli.records.ConsumeCommand;
 import barnabas.cli.records.ProduceCommand;
 import barnabas.cli.records.VerifyCommand;
 import barnabas.cli.remote.RemoteCommand;
+import barnabas.cli.schema.SchemaCommand;
 import barnabas.cli.topic.TopicCommand;
 import barnabas.cli.transaction.TransactionCommand;
 import java.util.LinkedHashMap;
@@ -35,6 +36,7 @@ final class ClientCommands {
         factories.put("topic", () -> TopicCommand.create(terminal));
         factories.put("group", () -> GroupCommand.create(terminal));
         factories.put("transaction", () -> TransactionCommand.create(terminal));
+        factories.put("schema", () -> SchemaCommand.create(terminal));
         factories.put("cluster", () -> ClusterCommand.create(terminal));
         factories.put("remote", () -> RemoteCommand.create(terminal));
         factories.put("produce", () -> new CommandLine(new ProduceCommand(terminal)));

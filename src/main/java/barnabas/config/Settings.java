@@ -26,6 +26,7 @@ public final class Settings {
                     TransactionRows.all(),
                     BalanceRows.all(),
                     TieringRows.all(),
+                    SchemaRows.all(),
                     StoredRows.all())
             .flatMap(Collection::stream)
             .toList();

@@ -34,6 +34,9 @@ public interface ControllerApi {
     /** Results in the order of {@code topics}. */
     CompletionStage<List<CreatedTopic>> createTopics(List<NewTopic> topics, boolean validateOnly, Duration timeout);
 
+    /** Creates the topic of the schema registry. That succeeds too if the topic exists. */
+    CompletionStage<Outcome> createSchemaTopic(Duration timeout);
+
     /** Outcomes in the order of {@code topicIds}. */
     CompletionStage<List<Outcome>> deleteTopics(List<Uuid> topicIds, Duration timeout);
 

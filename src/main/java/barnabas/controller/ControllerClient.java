@@ -199,6 +199,12 @@ public final class ControllerClient implements ControllerApi {
                 .thenApply(outcomes -> outcomes.get(0));
     }
 
+    @Override
+    public CompletionStage<Outcome> createSchemaTopic(Duration timeout) {
+        return askForOutcomes(new ControllerRequest.CreateSchemaTopic(), 1, timeout)
+                .thenApply(outcomes -> outcomes.get(0));
+    }
+
     /** Splits a request into parts that fit into a message between brokers, and sends one after the other. */
     private static <Q, A> CompletionStage<List<A>> askInChunks(
             List<Q> all,

@@ -33,7 +33,8 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = ControllerRequest.ChangeAccess.class, name = "change-access"),
     @JsonSubTypes.Type(value = ControllerRequest.MoveReplicas.class, name = "move-replicas"),
     @JsonSubTypes.Type(value = ControllerRequest.ReleasePlacements.class, name = "release-placements"),
-    @JsonSubTypes.Type(value = ControllerRequest.RemoveBroker.class, name = "remove-broker")
+    @JsonSubTypes.Type(value = ControllerRequest.RemoveBroker.class, name = "remove-broker"),
+    @JsonSubTypes.Type(value = ControllerRequest.CreateSchemaTopic.class, name = "create-schema-topic")
 })
 public sealed interface ControllerRequest {
     /**
@@ -131,4 +132,12 @@ public sealed interface ControllerRequest {
 
     /** Makes the cluster forget a broker (rule W10). */
     record RemoveBroker(BrokerId broker) implements ControllerRequest {}
+
+    /** Creates the topic that clients cannot create (rule R2). A broker sends this only from feature level 5 on. */
+    record CreateSchemaTopic() implements ControllerRequest {
+        @Override
+        public boolean repeatable() {
+            return true;
+        }
+    }
 }

@@ -111,6 +111,11 @@ final class Decider {
                     BrokerRemoval.decide(image, initialVoters, remove.broker(), placement.alive(), features::isMember),
                     Decider::singleOutcome);
         }
+        if (request instanceof ControllerRequest.CreateSchemaTopic) {
+            return mapAnswer(
+                    new TopicCreation(image, defaults, Uuid::randomUuid, placement, nodeConfigs).decideSchemaTopic(),
+                    Decider::singleOutcome);
+        }
         throw new IllegalArgumentException(
                 "unknown request=" + request.getClass().getName());
     }

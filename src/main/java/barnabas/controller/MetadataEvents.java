@@ -10,6 +10,7 @@ import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MoveReason;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -198,7 +198,9 @@ final class MetadataEvents {
         } else if (request instanceof ControllerRequest.ChangeConfigs) {
             return "requested by a client (AlterConfigs)";
         } else if (request instanceof ControllerRequest.CreateTopics create
-                && create.topics().stream().allMatch(topic -> Topic.isInternal(topic.name()))) {
+                && create.topics().stream().allMatch(topic -> InternalTopicNames.isInternal(topic.name()))) {
+            return "created automatically";
+        } else if (request instanceof ControllerRequest.CreateSchemaTopic) {
             return "created automatically";
         } else if (request instanceof ControllerRequest.ChangeAccess) {
             return "requested by a client (users, ACLs and quotas)";

@@ -54,6 +54,15 @@ public record ChangeEvents(Events events, Requester requester, String request) {
         emit(event(EventKind.LEADER_MOVED).at(topic, partition).with("to", broker));
     }
 
+    /** @param subject empty for the global settings of the schema registry */
+    public void schemasChanged(String subject, Map<String, ?> details) {
+        Event event = event(EventKind.SCHEMAS_CHANGED);
+        for (Map.Entry<String, ?> detail : details.entrySet()) {
+            event = event.with(detail.getKey(), detail.getValue());
+        }
+        emit(subject.isEmpty() ? event : event.with("subject", subject));
+    }
+
     public void logLevelsChanged(Collection<String> loggers) {
         emit(event(EventKind.CONFIG_CHANGED)
                 .with("of", "log levels")

@@ -96,6 +96,8 @@ public enum EventKind {
     /** A user was created or deleted, or has another password. */
     USER_CHANGED,
     ACL_CHANGED,
+    /** A user has registered or deleted a schema, or changed settings of the schema registry (rule R19). */
+    SCHEMAS_CHANGED,
 
     /**
      * A consumer group has other members or assignments. The duration is the time from the first cause until all

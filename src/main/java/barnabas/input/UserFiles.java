@@ -18,14 +18,19 @@ public final class UserFiles {
     private UserFiles() {}
 
     public static byte[] bytes(Path file) throws IOException {
+        return bytes(file, BYTES_MAX);
+    }
+
+    /** For a file that may be larger than a configuration. */
+    public static byte[] bytes(Path file, int bytesMax) throws IOException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(BYTES_MAX + 1);
+            bytes = in.readNBytes(bytesMax + 1);
         } catch (IOException failure) {
             throw new IOException("'" + file + "' " + cause(file, failure), failure);
         }
-        if (bytes.length > BYTES_MAX) {
-            throw new IOException("'" + file + "' has more than " + (BYTES_MAX >> 20) + " MiB");
+        if (bytes.length > bytesMax) {
+            throw new IOException("'" + file + "' has more than " + (bytesMax >> 20) + " MiB");
         }
         return bytes;
     }

@@ -3,13 +3,16 @@ package barnabas.management;
 import java.util.Objects;
 
 /**
- * Thrown if the management port cannot be bound: it is in use, or this machine does not have the configured address.
+ * Thrown if a port for HTTP cannot be bound: it is in use, or this machine does not have the configured address.
  */
 public final class ManagementBindException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    ManagementBindException(String host, int port, Throwable failure) {
-        super("cannot bind the management address " + host + ":" + port + ": " + reason(failure), failure);
+    ManagementBindException(HttpPort.Settings port, Throwable failure) {
+        super(
+                "cannot bind the " + port.name() + " address " + port.host() + ":" + port.port() + ": "
+                        + reason(failure),
+                failure);
     }
 
     /** The message of the innermost cause, which comes from the operating system. */

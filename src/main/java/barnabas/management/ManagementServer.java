@@ -3,22 +3,13 @@ package barnabas.management;
 import akka.Done;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import akka.http.javadsl.Http;
-import akka.http.javadsl.ServerBinding;
-import akka.http.javadsl.ServerBuilder;
 import akka.http.javadsl.model.Uri;
 import barnabas.management.access.Access;
-import barnabas.management.access.AccessFilter;
-import barnabas.management.access.HostHeaderCheck;
-import barnabas.management.access.HttpConnections;
 import barnabas.management.access.Tls;
 import barnabas.management.access.Visitors;
 import barnabas.management.http.Subject;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -29,15 +20,10 @@ import org.jspecify.annotations.Nullable;
  * are created at the first request, so that the start does not wait for them.
  */
 public final class ManagementServer {
-    /** How long requests may still run when the port closes. Streams of events would never end by themselves. */
-    private static final Duration DRAIN_WITHIN = Duration.ofMillis(500);
+    private final HttpPort port;
 
-    private final ServerBinding binding;
-    private final LazyHandler handler;
-
-    private ManagementServer(ServerBinding binding, LazyHandler handler) {
-        this.binding = binding;
-        this.handler = handler;
+    private ManagementServer(HttpPort port) {
+        this.port = port;
     }
 
     /**
@@ -61,54 +47,11 @@ public final class ManagementServer {
             String host,
             int port) {
         ServingCheck.Serving.of(system.classicSystem()).answer(serving);
-        CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
-        HttpConnections connections = new HttpConnections(system);
         Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
-        LazyHandler handler = new LazyHandler(
-                () -> {
-                    ManagementRoutes routes = new ManagementRoutes(
-                            subjects,
-                            access.writable(),
-                            system,
-                            blocking,
-                            contactPoint(system, tls != null, bound.join()));
-                    HostHeaderCheck names = access.identifiesClients() || tls != null
-                            ? HostHeaderCheck.ANY
-                            : hostHeaderCheck(system, host, bound.join());
-                    return new AccessFilter(
-                            access,
-                            visitors,
-                            names,
-                            connections.onAuthenticatedRequest(routes::answer),
-                            blocking,
-                            system);
-                },
-                blocking);
-        ServerBuilder server = Http.get(system).newServerAt(host, port).adaptSettings(connections::addTo);
-        return (tls == null ? server : server.enableHttps(tls.server()))
-                .bind(connections.onAnyRequest(handler))
-                .handle((binding, failure) -> {
-                    if (failure != null) {
-                        throw new CompletionException(new ManagementBindException(host, port, failure));
-                    }
-                    warnWhenOpen(system, access, binding.localAddress());
-                    bound.complete(binding.localAddress());
-                    return new ManagementServer(binding, handler);
-                });
-    }
-
-    /**
-     * The host names that a port without authentication accepts. A port on a loopback address accepts its own names
-     * only. A port that the network can reach is open to everybody anyway.
-     */
-    private static HostHeaderCheck hostHeaderCheck(ActorSystem<?> system, String host, InetSocketAddress bound) {
-        return bound.getAddress().isLoopbackAddress()
-                ? HostHeaderCheck.loopbackAnd(host, hostname(system))
-                : HostHeaderCheck.ANY;
-    }
-
-    private static String hostname(ActorSystem<?> system) {
-        return system.settings().config().getString("akka.management.http.hostname");
+        HttpPort.Routes routes = bound -> new ManagementRoutes(
+                subjects, access.writable(), system, blocking, contactPoint(system, tls != null, bound))::answer;
+        return HttpPort.bind(system, new HttpPort.Settings("management", host, port, access, visitors, tls), routes)
+                .thenApply(ManagementServer::new);
     }
 
     /**
@@ -116,20 +59,14 @@ public final class ManagementServer {
      * well.
      */
     private static Uri contactPoint(ActorSystem<?> system, boolean encrypted, InetSocketAddress bound) {
-        String host = hostname(system);
+        String host = HttpPort.hostname(system);
         return Uri.create((encrypted ? "https://" : "http://") + (host.indexOf(':') < 0 ? host : "[" + host + "]"))
                 .port(bound.getPort());
     }
 
-    private static void warnWhenOpen(ActorSystem<?> system, Access access, InetSocketAddress bound) {
-        if (!access.identifiesClients() && !bound.getAddress().isLoopbackAddress()) {
-            system.log().warn("management address={} is reachable from the network without authentication", bound);
-        }
-    }
-
     /** The address that was bound. */
     public InetSocketAddress address() {
-        return binding.localAddress();
+        return port.address();
     }
 
     /**
@@ -137,7 +74,7 @@ public final class ManagementServer {
      * {@code ClusterBootstrap.start}, which waits at most 10 s for the routes.
      */
     public CompletionStage<Done> loadRoutes() {
-        return handler.create().thenApply(created -> Done.getInstance());
+        return port.loadRoutes();
     }
 
     /**
@@ -145,6 +82,6 @@ public final class ManagementServer {
      * closed.
      */
     public CompletionStage<Done> unbind() {
-        return binding.terminate(DRAIN_WITHIN).thenApply(terminated -> Done.getInstance());
+        return port.unbind();
     }
 }

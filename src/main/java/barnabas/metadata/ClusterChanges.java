@@ -56,10 +56,13 @@ public final class ClusterChanges {
         List<Outcome> outcomes = new ArrayList<>(topicIds.size());
         Set<Uuid> seen = new HashSet<>();
         for (Uuid topicId : topicIds) {
+            TopicImage topic = image.topic(topicId);
             if (!seen.add(topicId)) {
                 outcomes.add(Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once."));
-            } else if (image.topic(topicId) == null) {
+            } else if (topic == null) {
                 outcomes.add(Outcome.refused(Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_ID.message()));
+            } else if (SchemaTopic.isProtected(image, topic.name())) {
+                outcomes.add(SchemaTopic.refusal("delete"));
             } else {
                 records.add(new TopicDeleted(topicId));
                 outcomes.add(Outcome.DONE);

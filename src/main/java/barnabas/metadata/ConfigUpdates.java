@@ -117,6 +117,7 @@ public final class ConfigUpdates {
                 : outcome;
         outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
         outcome = outcome.succeeded() ? BalancerConfigs.validateOfTopic(image, difference) : outcome;
+        outcome = outcome.succeeded() ? SchemaTopic.validateConfigs(image, topic.name(), result.after()) : outcome;
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new TopicConfigChanged(topic.id(), difference));
         }

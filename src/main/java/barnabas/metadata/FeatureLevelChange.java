@@ -7,6 +7,7 @@ import barnabas.metadata.MetadataRecord.BrokerConfigChanged;
 import barnabas.metadata.MetadataRecord.FeatureLevelRaised;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +43,12 @@ public final class FeatureLevelChange {
         if (level > FeatureLevel.NEWEST) {
             return refused("Feature level " + level + " is not known: this version supports levels up to "
                     + FeatureLevel.NEWEST + ".");
+        }
+        if (level >= FeatureLevel.SCHEMAS
+                && image.featureLevel() < FeatureLevel.SCHEMAS
+                && image.topic(InternalTopicNames.SCHEMAS) != null) {
+            return refused("From feature level " + FeatureLevel.SCHEMAS + " on, the topic " + InternalTopicNames.SCHEMAS
+                    + " belongs to the schema registry: delete the topic of this name first.");
         }
         Set<BrokerId> needed = brokersWithData(image, initialVoters);
         for (BrokerId broker : image.brokers().keySet().stream().sorted().toList()) {

@@ -2,11 +2,11 @@ package barnabas.metadata;
 
 import barnabas.metadata.MetadataRecord.MetadataVotersChosen;
 import barnabas.model.BrokerId;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -104,7 +104,7 @@ public final class MetadataVoters {
         List<MetadataRecord> more = new ArrayList<>();
         for (TopicImage topic : image.topics().values()) {
             for (PartitionImage partition :
-                    Topic.isInternal(topic.name()) ? topic.partitions() : List.<PartitionImage>of()) {
+                    InternalTopicNames.isInternal(topic.name()) ? topic.partitions() : List.<PartitionImage>of()) {
                 List<BrokerId> replicas = new ArrayList<>(partition.target());
                 brokers.stream()
                         .filter(broker -> replicas.size() < TARGET_COUNT && !replicas.contains(broker))

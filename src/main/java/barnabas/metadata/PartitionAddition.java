@@ -50,6 +50,9 @@ public final class PartitionAddition {
         if (topic == null) {
             return new Outcome(Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_OR_PARTITION.message());
         }
+        if (SchemaTopic.isProtected(image, topic.name())) {
+            return SchemaTopic.refusal("add partitions to");
+        }
         int present = topic.partitions().size();
         Outcome count = validateCount(more, present);
         if (!count.succeeded()) {

@@ -2,13 +2,13 @@ package barnabas.metadata;
 
 import barnabas.config.LimitRows;
 import barnabas.model.BrokerId;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -32,7 +32,7 @@ final class ReplicaLimits {
         for (Map.Entry<BrokerId, Integer> entry : added.entrySet()) {
             int present = replicas.getOrDefault(entry.getKey(), 0);
             int limit = replicasMax.applyAsInt(entry.getKey());
-            if (entry.getValue() > limit - present && !Topic.isInternal(topic)) {
+            if (entry.getValue() > limit - present && !InternalTopicNames.isInternal(topic)) {
                 return Outcome.refused(
                         Errors.POLICY_VIOLATION,
                         "Broker " + entry.getKey().value() + " has " + present + " replicas and would get "

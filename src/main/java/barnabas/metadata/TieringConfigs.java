@@ -7,13 +7,13 @@ import barnabas.config.TopicConfigs;
 import barnabas.config.TopicSettings;
 import barnabas.metadata.MetadataRecord.TopicConfigChanged;
 import barnabas.model.FeatureLevel;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +93,7 @@ public final class TieringConfigs {
                         image.configuredBrokers().stream().map(broker -> image.configLayers(broker, node)))
                 .anyMatch(
                         layers -> TopicConfigs.settings(after, layers).cleanup().compacts());
-        if (compacts || Topic.isInternal(topic)) {
+        if (compacts || InternalTopicNames.isInternal(topic)) {
             return compacted(topic);
         }
         TopicSettings settings = TopicConfigs.settings(after, ofAll);

@@ -3,6 +3,8 @@ package barnabas.metadata;
 import barnabas.config.TopicConfigs;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -71,9 +74,26 @@ public final class TopicCreation {
             results.add(
                     timesNamed.getOrDefault(topic.name(), 0L) > 1
                             ? refused(topic, Errors.INVALID_REQUEST, "The request names this topic more than once.")
-                            : create(topic, validateOnly));
+                            : createForClient(topic, validateOnly));
         }
         return new Decision<>(validateOnly ? List.of() : records, results);
+    }
+
+    /** Creates the topic of the schema registry, unless it exists. Call either this or {@link #decide}, and only once. */
+    public Decision<Outcome> decideSchemaTopic() {
+        Outcome level = FeatureLevelChange.require(image, FeatureLevel.SCHEMAS, "The schema registry");
+        if (!level.succeeded() || image.topic(InternalTopicNames.SCHEMAS) != null) {
+            return Decision.withoutRecords(level);
+        }
+        Outcome created = create(SchemaTopic.toCreate(image), false).outcome();
+        return new Decision<>(records, created);
+    }
+
+    private CreatedTopic createForClient(NewTopic topic, boolean validateOnly) {
+        // A name that differs only in dots would collide with the registry's topic, and prevent its creation.
+        return Topic.unifyCollisionChars(topic.name()).equals(InternalTopicNames.SCHEMAS)
+                ? CreatedTopic.refused(topic.name(), SchemaTopic.refusal("create"))
+                : create(topic, validateOnly);
     }
 
     private CreatedTopic create(NewTopic topic, boolean validateOnly) {

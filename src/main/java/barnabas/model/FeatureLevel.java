@@ -60,6 +60,9 @@ public final class FeatureLevel {
     /** From this level on, coordinators list their groups with lags, and leaders delete records for the management port. */
     public static final int LAG_LISTS_AND_EMPTYING = 5;
 
+    /** From this level on, the cluster has a schema registry (rule R1). */
+    public static final int SCHEMAS = 5;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 5;
 

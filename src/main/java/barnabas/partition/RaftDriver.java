@@ -13,6 +13,7 @@ import barnabas.journal.OpenLog;
 import barnabas.log.producer.Checkpoint;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica.DeletedRecords;
 import barnabas.partition.Replica.Producers;
@@ -23,7 +24,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -387,7 +387,7 @@ final class RaftDriver {
     /** Rule U6. The broker's own logs are never tiered, and keep their one start. */
     private void deleteBelow(long logStart) {
         boolean mayBeTiered = shared.directory().meta().formatVersion() >= FeatureLevel.TIERING
-                && !Topic.isInternal(id.topic())
+                && !InternalTopicNames.isInternal(id.topic())
                 && !id.equals(PartitionId.METADATA);
         input(new Input.DeleteRecords(logStart, mayBeTiered));
     }

@@ -1,6 +1,7 @@
 package barnabas.server;
 
 import barnabas.gateway.Gateway;
+import barnabas.management.HttpPort;
 import barnabas.management.ManagementServer;
 import barnabas.server.config.NodeConfig;
 import barnabas.server.config.NodeConfig.Endpoint;
@@ -12,11 +13,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The running servers of a broker: its Kafka listeners and its management port.
+ * The running servers of a broker: its Kafka listeners, its management port, and the ports of its capabilities.
  *
  * @param gateways the listeners for Kafka clients, beginning with {@code barnabas.kafka}
  */
-record BoundListeners(List<Gateway> gateways, ManagementServer http, NodeConfig config) {
+record BoundListeners(List<Gateway> gateways, ManagementServer http, List<HttpPort> others, NodeConfig config) {
     /** The address for Kafka clients. */
     Endpoint kafka() {
         return new Endpoint(config.kafka().host(), gateways.get(0).address().getPort());
@@ -31,6 +32,7 @@ record BoundListeners(List<Gateway> gateways, ManagementServer http, NodeConfig 
         List<CompletableFuture<?>> ends = new ArrayList<>();
         gateways.forEach(listener -> ends.add(listener.drain().toCompletableFuture()));
         ends.add(http().unbind().toCompletableFuture());
+        others.forEach(port -> ends.add(port.unbind().toCompletableFuture()));
         return CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, most.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -3,8 +3,10 @@ package barnabas.server;
 import akka.actor.typed.javadsl.ActorContext;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.StateMachine;
+import barnabas.management.HttpPort;
 import barnabas.management.http.Subject;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Something that a broker can do, such as queues or tiered storage. {@link NodeParts} has the list of them, and starts what
@@ -29,6 +31,11 @@ interface Capability {
 
     /** Starts the work in the background. The broker has not registered yet, so it does not serve clients. */
     default void startUpkeep(ActorContext<?> guardian, ControllerApi controller) {}
+
+    /** Binds the capability's own ports, when the broker has registered. Fails if one of them is not available. */
+    default List<CompletionStage<HttpPort>> bindPorts() {
+        return List.of();
+    }
 
     /** The broker has begun to serve clients. */
     default void onServing() {}

@@ -69,6 +69,10 @@ public final class Node {
         config.listeners()
                 .forEach((name, listener) ->
                         wanted.add(new Ports.BindAddress("barnabas.kafka.listeners." + name, listener.bind())));
+        if (config.schemas().address() != null) {
+            wanted.add(
+                    new Ports.BindAddress("barnabas.schemas", config.schemas().address()));
+        }
         Ports.requireFree(wanted);
         DataOwner.otherOwner(config.dataDir())
                 .ifPresent(owner -> LOG.warn(

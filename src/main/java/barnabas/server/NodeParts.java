@@ -39,6 +39,7 @@ import barnabas.gateway.admin.AdminContext;
 import barnabas.gateway.transactions.TransactionContext;
 import barnabas.log.producer.ProducerLimits;
 import barnabas.log.producer.ProducerMemory;
+import barnabas.management.HttpPort;
 import barnabas.management.ManagementServer;
 import barnabas.management.access.Tls;
 import barnabas.management.access.Visitors;
@@ -62,6 +63,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -161,6 +163,7 @@ final class NodeParts {
                 queues,
                 tiering,
                 balancing,
+                new NodeSchemas(core, visitors),
                 new NodeTopics(core, balancing, produceGate),
                 new NodeMonitoring(core, readiness, settings, coordinators, queues, tiering, balancing));
         this.coordinatorKinds = new CoordinatorKinds(
@@ -396,9 +399,19 @@ final class NodeParts {
                         losses)
                 .thenCompose(gateways -> {
                     runTimeSettings.setListeners(gateways);
-                    return management.bind().thenApply(server -> new BoundListeners(gateways, server, config));
+                    return management.bind().thenCompose(server -> bindPortsOfCapabilities()
+                            .thenApply(others -> new BoundListeners(gateways, server, others, config)));
                 })
                 .whenComplete((servers, failed) -> readiness.setServing(failed == null));
+    }
+
+    private CompletionStage<List<HttpPort>> bindPortsOfCapabilities() {
+        List<CompletableFuture<HttpPort>> ports = capabilities.stream()
+                .flatMap(capability -> capability.bindPorts().stream())
+                .map(CompletionStage::toCompletableFuture)
+                .toList();
+        return CompletableFuture.allOf(ports.toArray(CompletableFuture[]::new))
+                .thenApply(bound -> ports.stream().map(CompletableFuture::join).toList());
     }
 
     void reportStarted() {

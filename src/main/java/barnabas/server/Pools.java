@@ -32,6 +32,11 @@ final class Pools {
         return pool("barnabas-balancer-", 1);
     }
 
+    /** Parses and compares schemas, one at a time. The registry limits how many wait (rule R5). */
+    static Executor schemaAnalyses() {
+        return pool("barnabas-schemas-", 1);
+    }
+
     private static Executor pool(String name, int threads) {
         return pool(name, threads, new LinkedBlockingQueue<>());
     }

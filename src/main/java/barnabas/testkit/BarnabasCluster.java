@@ -89,6 +89,7 @@ public final class BarnabasCluster implements AutoCloseable {
             // With a broker's defaults, the first group or transaction would wait for seconds.
             process.setDefault("groups.initial-delay = 0s", "group.initial.rebalance.delay.ms");
             process.setDefault("transactions.partitions = 4", "transaction.state.log.num.partitions");
+            process.enableSchemaRegistry();
             settings.forEach(process::set);
         }
     }
@@ -119,6 +120,13 @@ public final class BarnabasCluster implements AutoCloseable {
     /** The value for {@code bootstrap.servers}, with the addresses of all brokers. No fault changes it. */
     public String bootstrapServers() {
         return processes(brokers).stream().map(LocalBroker::bootstrap).collect(Collectors.joining(","));
+    }
+
+    /** The value for {@code schema.registry.url}, with the addresses of all brokers. No fault changes it. */
+    public String schemaRegistryUrl() {
+        return brokers.stream()
+                .map(broker -> broker.schemaRegistry().toString())
+                .collect(Collectors.joining(","));
     }
 
     /** All brokers, in the order of their ids. */

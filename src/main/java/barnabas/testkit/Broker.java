@@ -40,6 +40,11 @@ public final class Broker {
         return process.management();
     }
 
+    /** The address of the schema registry on this broker, for clients that take only one. */
+    public URI schemaRegistry() {
+        return process.schemaRegistry();
+    }
+
     /**
      * Ends the process with {@code kill -9}, and waits for its end. Its connections close, so clients and the other
      * brokers notice that at once.

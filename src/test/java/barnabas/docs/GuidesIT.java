@@ -3,6 +3,7 @@ package barnabas.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.it.BrokerProcess;
+import barnabas.it.ecosystem.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,10 @@ class GuidesIT {
     @RegisterExtension
     static final BrokerProcess BROKER = BrokerProcess.create();
 
+    static {
+        BROKER.enableSchemaRegistry();
+    }
+
     @TempDir
     private Path folder;
 
@@ -40,6 +45,19 @@ class GuidesIT {
     @ValueSource(strings = {"cluster", "connect"})
     void aPageThatStartsBrokersPrintsWhatItShows(String name) throws Exception {
         follow(Page.at("docs/operating/" + name + ".md"), new Shell(folder, Map.of()));
+    }
+
+    @Test
+    @Tag("ecosystem")
+    void theGuideOfSchemasPrintsWhatItShows() throws Exception {
+        Path clients = Program.install("schema-clients");
+        Map<String, String> variables = Map.of(
+                "BARNABAS_BOOTSTRAP", BROKER.bootstrap(),
+                "BARNABAS_SCHEMAS", BROKER.schemaRegistry().toString(),
+                "NODE_PATH", clients.resolve("node_modules").toString(),
+                "PATH", clients.resolve("bin") + ":" + System.getenv("PATH"));
+
+        follow(Page.at("docs/guides/schemas.md"), new Shell(folder, variables));
     }
 
     @Test

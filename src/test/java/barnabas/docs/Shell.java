@@ -43,7 +43,8 @@ record Shell(Path folder, Map<String, String> variables) {
         bash.environment()
                 .put(
                         "PATH",
-                        DISTRIBUTION + "/bin:" + System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
+                        DISTRIBUTION + "/bin:" + System.getProperty("java.home") + "/bin:"
+                                + bash.environment().get("PATH"));
         bash.environment().put("CLASSPATH", DISTRIBUTION + "/conf:" + DISTRIBUTION + "/lib/*");
         bash.environment().put("BARNABAS_ARCHIVE_CLASSES", "no");
         bash.environment().put("LC_ALL", "C.UTF-8");

@@ -165,6 +165,11 @@ public final class FakeController implements ControllerApi {
     }
 
     @Override
+    public CompletionStage<Outcome> createSchemaTopic(Duration timeout) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public ControllerApi onBehalfOf(Requester requester) {
         return this;
     }

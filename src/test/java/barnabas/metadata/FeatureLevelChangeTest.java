@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.metadata.MetadataRecord.FeatureLevelRaised;
 import barnabas.model.BrokerId;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,19 @@ class FeatureLevelChangeTest {
         Decision<Outcome> raised = raise(THREE, 2, Map.of(1, 2, 2, 2, 3, 2));
         assertThat(raised.records()).containsExactly(new FeatureLevelRaised(2));
         assertThat(Clusters.after(THREE, raised).featureLevel()).isEqualTo(2);
+    }
+
+    /** Rule R2. An older version lets clients create a topic with this name. */
+    @Test
+    void aClientsTopicWithTheNameOfTheSchemasHasToBeDeletedFirst() {
+        MetadataImage image = Clusters.withTopic(THREE, InternalTopicNames.SCHEMAS, 1, Map.of());
+        Map<Integer, Integer> upgraded = Map.of(1, 5, 2, 5, 3, 5);
+        assertThat(raise(image, 5, upgraded).answer().message()).contains("delete the topic");
+
+        MetadataImage without = Clusters.after(
+                image, ClusterChanges.deleteTopics(image, List.of(Clusters.idOf(InternalTopicNames.SCHEMAS))));
+
+        assertThat(raise(without, 5, upgraded).answer()).isEqualTo(Outcome.DONE);
     }
 
     @Test

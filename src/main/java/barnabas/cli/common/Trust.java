@@ -18,8 +18,8 @@ import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Whom a command trusts when it connects to the management port, and how it identifies itself. */
-final class Trust {
+/** Whom a command trusts when it connects to a port for HTTP, and how it identifies itself. */
+public final class Trust {
     private static final ConfigDef SETTINGS = new ConfigDef();
 
     static {
@@ -36,6 +36,11 @@ final class Trust {
      */
     static SSLContext of(Map<String, String> client, @Nullable Path ca) {
         return read(client, ca).sslContext();
+    }
+
+    /** The same, with the settings from a file of the option {@code --client-config}. */
+    public static SSLContext ofFiles(@Nullable Path clientConfig, @Nullable Path ca) {
+        return of(ClientSettings.of(ClientSettings.read(clientConfig), Map.of()), ca);
     }
 
     /** The subject of the client's certificate; empty if it has none. */

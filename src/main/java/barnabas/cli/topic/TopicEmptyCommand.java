@@ -8,6 +8,7 @@ import barnabas.cli.common.ErrorMessages;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.TopicMetadata;
+import barnabas.model.InternalTopicNames;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,6 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -67,7 +67,7 @@ final class TopicEmptyCommand extends KafkaCommand {
         if (before != null && (partition == null || before < 0)) {
             throw CommandFailure.usage("--before needs --partition, and an offset from 0 on.");
         }
-        if (Topic.isInternal(topic)) {
+        if (InternalTopicNames.isInternal(topic)) {
             throw CommandFailure.failed(RecordDeletion.explain(topic, Errors.INVALID_TOPIC_EXCEPTION));
         }
         try (Admin admin = connection.admin()) {

@@ -12,6 +12,7 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
+import barnabas.model.InternalTopicNames;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -130,7 +131,7 @@ final class DescribeTopicPartitionsHandler
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(name)
                 .setErrorCode(error.code())
-                .setIsInternal(Topic.isInternal(name));
+                .setIsInternal(InternalTopicNames.isInternal(name));
     }
 
     private DescribeTopicPartitionsResponseTopic describe(
@@ -138,7 +139,7 @@ final class DescribeTopicPartitionsHandler
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(topic.name())
                 .setTopicId(topic.id())
-                .setIsInternal(Topic.isInternal(topic.name()))
+                .setIsInternal(InternalTopicNames.isInternal(topic.name()))
                 .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC)
                 .setPartitions(partitions.stream()
                         .map(partition -> describe(statuses, topic, partition))

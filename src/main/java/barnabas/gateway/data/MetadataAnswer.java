@@ -11,13 +11,13 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.PartitionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
@@ -145,7 +145,7 @@ public final class MetadataAnswer {
         MetadataResponseTopic answer = new MetadataResponseTopic()
                 .setName(topic.name())
                 .setTopicId(topic.id())
-                .setIsInternal(Topic.isInternal(topic.name()))
+                .setIsInternal(InternalTopicNames.isInternal(topic.name()))
                 .setPartitions(partitions);
         if (request.includeTopicAuthorizedOperations()) {
             answer.setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
@@ -159,7 +159,7 @@ public final class MetadataAnswer {
                         .setName(name)
                         .setTopicId(id)
                         .setErrorCode(error.code())
-                        .setIsInternal(name != null && Topic.isInternal(name)));
+                        .setIsInternal(name != null && InternalTopicNames.isInternal(name)));
     }
 
     private static MetadataResponsePartition partition(

@@ -15,6 +15,7 @@ import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.NewTopic;
 import barnabas.metadata.TopicImage;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -251,7 +252,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                     && topic.topicId().equals(Uuid.ZERO_UUID)
                     && image.topic(name) == null
                     && Topic.isValid(name)
-                    && !Topic.isInternal(name);
+                    && !InternalTopicNames.isInternal(name);
             // Only the controller knows how many partitions the topic gets, so the others are counted afterwards.
             if (creatable
                     && !missing.containsKey(name)

@@ -12,6 +12,7 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import barnabas.metrics.TopicMeter;
+import barnabas.model.InternalTopicNames;
 import barnabas.partition.ProduceResult;
 import barnabas.partition.Sender;
 import barnabas.partition.TransactionalSender;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -123,7 +123,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     }
 
     private static boolean isOfCoordinators(String topic, String clientId) {
-        return Topic.isInternal(topic) && !clientId.equals(ADMIN_CLIENT);
+        // Kafka lets tools write to its own internal topics. Nobody may write to that of the schemas (rule R2).
+        return InternalTopicNames.isInternal(topic)
+                && (!clientId.equals(ADMIN_CLIENT) || topic.equals(InternalTopicNames.SCHEMAS));
     }
 
     private void produce(

@@ -5,12 +5,12 @@ import barnabas.gateway.ApiRequest;
 import barnabas.gateway.Reply;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.TopicPartition;
 import barnabas.transaction.TransactionRequest;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
@@ -40,7 +40,7 @@ final class AddPartitionsToTxnHandler
         MetadataImage image = context.metadata().image();
         Map<TopicPartition, Errors> wrong = new HashMap<>();
         for (AddPartitionsToTxnTopic topic : request.body().v3AndBelowTopics()) {
-            boolean allowed = !Topic.isInternal(topic.name())
+            boolean allowed = !InternalTopicNames.isInternal(topic.name())
                     && request.permissions().allow(api().name, AclOperation.WRITE, ResourceType.TOPIC, topic.name());
             TopicImage known = image.topic(topic.name());
             for (int partition : topic.partitions()) {

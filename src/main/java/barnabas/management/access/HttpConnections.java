@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the connections of the management port a deadline and a limit until one of their requests has passed the
+ * Gives the connections of a port for HTTP a deadline and a limit until one of their requests has passed the
  * {@link AccessFilter}. It is a socket option, because that is how Akka's server shows its sockets. Thread-safe.
  */
 public final class HttpConnections extends Inet.AbstractSocketOption {
@@ -34,12 +34,13 @@ public final class HttpConnections extends Inet.AbstractSocketOption {
 
     private final ActorSystem<?> system;
     private final Duration timeout;
-    private final Unauthenticated unauthenticated =
-            new Unauthenticated("management", Unauthenticated.INTERNAL_PORT_MAX);
+    private final Unauthenticated unauthenticated;
     /** Akka does not report that a client has closed its connection. It stays here until its deadline at most. */
     private final Map<InetSocketAddress, Waiting> waiting = new ConcurrentHashMap<>();
 
-    public HttpConnections(ActorSystem<?> system) {
+    /** @param port its name in the log */
+    public HttpConnections(ActorSystem<?> system, String port) {
+        this.unauthenticated = new Unauthenticated(port, Unauthenticated.INTERNAL_PORT_MAX);
         Config config = system.settings().config();
         this.system = system;
         this.timeout = Unauthenticated.timeout(

@@ -10,8 +10,8 @@ import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 
 import barnabas.management.http.Visitor;
+import barnabas.model.InternalTopicNames;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +31,11 @@ public record WhyNot(boolean writable, Visitor visitor) {
     }
 
     public @Nullable String addPartitions(String topic) {
-        return Topic.isInternal(topic) ? internal(topic) : refusal(ALTER, TOPIC, topic);
+        return InternalTopicNames.isInternal(topic) ? internal(topic) : refusal(ALTER, TOPIC, topic);
     }
 
     public @Nullable String deleteTopic(String topic) {
-        return Topic.isInternal(topic) ? internal(topic) : refusal(DELETE, TOPIC, topic);
+        return InternalTopicNames.isInternal(topic) ? internal(topic) : refusal(DELETE, TOPIC, topic);
     }
 
     public @Nullable String emptyTopic(String topic) {
@@ -48,7 +48,7 @@ public record WhyNot(boolean writable, Visitor visitor) {
     }
 
     public @Nullable String produce(String topic) {
-        return Topic.isInternal(topic) ? internal(topic) : refusal(WRITE, TOPIC, topic);
+        return InternalTopicNames.isInternal(topic) ? internal(topic) : refusal(WRITE, TOPIC, topic);
     }
 
     public @Nullable String configureGroup(String group) {

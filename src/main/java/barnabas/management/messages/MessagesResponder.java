@@ -9,6 +9,7 @@ import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.metrics.Meters;
+import barnabas.model.InternalTopicNames;
 import barnabas.partition.FetchResult;
 import barnabas.partition.ProduceResult;
 import barnabas.partition.Replica;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -199,7 +199,7 @@ public final class MessagesResponder {
     }
 
     private static void write(Parts parts, Write write) {
-        if (Topic.isInternal(write.topic())) {
+        if (InternalTopicNames.isInternal(write.topic())) {
             write.replyTo()
                     .tell(new Written(
                             Errors.INVALID_TOPIC_EXCEPTION, -1, "only group coordinators may write to this topic"));

@@ -21,6 +21,7 @@ import barnabas.metadata.NewTopic;
 import barnabas.metadata.Reassignment;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
@@ -29,7 +30,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +111,7 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
                         PARTITIONS,
                         "The body must have the new number of partitions, for example {\"partitions\":12}.");
             }
-            if (Topic.isInternal(topic)) {
+            if (InternalTopicNames.isInternal(topic)) {
                 throw Refusal.badRequest(
                         "With more partitions in " + topic + ", coordinators would not find what they have stored.");
             }
@@ -130,7 +130,7 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
         if (topic == null) {
             return CompletableFuture.completedFuture(Refusal.unknownTopic(name).response());
         }
-        if (Topic.isInternal(name)) {
+        if (InternalTopicNames.isInternal(name)) {
             return Json.refuse(
                     StatusCodes.BAD_REQUEST,
                     name + " is an internal topic. Without it, coordinators would lose all that they have stored.");

@@ -40,6 +40,7 @@ import barnabas.management.topics.TopicViews.TopicStanding;
 import barnabas.management.topics.TopicViews.TopicUsage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
+import barnabas.model.InternalTopicNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /api/topics}: lists, describes, creates and deletes topics, and moves the leaders and replicas of partitions. */
@@ -110,7 +110,8 @@ public final class TopicsApi implements Subject {
         boolean hidesInternal = Parameters.isTrue(parameters, "hideInternal");
         Visitor visitor = Visitor.of(request);
         Predicate<String> wanted = NameSearch.of(parameters)
-                .and(name -> !(hidesInternal && Topic.isInternal(name)) && visitor.mayDescribe(TOPIC, name));
+                .and(name ->
+                        !(hidesInternal && InternalTopicNames.isInternal(name)) && visitor.mayDescribe(TOPIC, name));
         Optional<ListOrder<TopicStanding>> order = ListOrder.of(parameters, COLUMNS);
         TopicsReader.Page page = order.isPresent()
                 ? reader.all(wanted)

@@ -2,6 +2,7 @@ package barnabas.server.config;
 
 import barnabas.config.AccessRows;
 import barnabas.config.ManagementRows;
+import barnabas.config.SchemaRows;
 import barnabas.config.Setting;
 import barnabas.server.config.NodeConfig.Endpoint;
 import barnabas.server.config.NodeConfig.Protection;
@@ -31,6 +32,10 @@ final class ExposedPorts {
         }
         if (!config.access().identifiesClients()) {
             ports.check("management", config.management(), ManagementRows.INSECURE);
+            Endpoint schemas = config.schemas().address();
+            if (schemas != null) {
+                ports.check("schemas", schemas, SchemaRows.INSECURE);
+            }
         }
         return ports.found;
     }

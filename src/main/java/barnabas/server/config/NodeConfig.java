@@ -9,6 +9,7 @@ import barnabas.broker.transaction.TransactionRepair;
 import barnabas.config.BalanceSettings;
 import barnabas.config.ConfigException;
 import barnabas.config.KnownKeys;
+import barnabas.config.SchemaRows;
 import barnabas.config.TieringRows;
 import barnabas.config.TopicSettings.Flush;
 import barnabas.group.GroupSettings;
@@ -65,6 +66,7 @@ public record NodeConfig(
         BalanceSettings balance,
         LogDefaults log,
         Tiering tiering,
+        Schemas schemas,
         Limits limits,
         long eventsBytes,
         int threads,
@@ -159,6 +161,9 @@ public record NodeConfig(
     /** The settings of tiered storage. {@code store} is null if this broker has none. */
     public record Tiering(@Nullable StoreLocation store, long cacheBytes, Duration keepDeleted) {}
 
+    /** The settings of the schema registry. {@code address} is null if this broker does not serve its port. */
+    public record Schemas(@Nullable Endpoint address, long bytes) {}
+
     /** The resources that compaction may use, and how often it looks for work. */
     public record Cleaner(CleanerSettings settings, Duration checkInterval) {}
 
@@ -197,7 +202,10 @@ public record NodeConfig(
         }
     }
 
-    /** The defaults, for experiments on one machine: everything may be changed over HTTP, and topics can be tiered. */
+    /**
+     * The defaults, for experiments on one machine: everything may be changed over HTTP, topics can be tiered, and the schema
+     * registry is on.
+     */
     public static NodeConfig development(Consumer<String> warn) {
         NodeConfig defaults = load(null, warn);
         Config changed =
@@ -207,7 +215,23 @@ public record NodeConfig(
                     "barnabas." + TieringRows.STORE.name(),
                     ConfigValueFactory.fromAnyRef(defaults.developmentStore().toString()));
         }
+        if (!SchemaRows.ENABLED.isSet(defaults.config().getConfig("barnabas")) && isRegistryPortFree(defaults, warn)) {
+            changed = changed.withValue("barnabas." + SchemaRows.ENABLED.name(), ConfigValueFactory.fromAnyRef(true));
+        }
         return of(changed);
+    }
+
+    /** Rule R18: many other programs use the port 8081, and a user who wants no registry must still get a broker. */
+    private static boolean isRegistryPortFree(NodeConfig defaults, Consumer<String> warn) {
+        Config node = defaults.config().getConfig("barnabas");
+        try {
+            Endpoint address = new Endpoint(SchemaRows.HOST.read(node), SchemaRows.PORT.read(node));
+            Ports.requireFree(List.of(new Ports.BindAddress("barnabas.schemas", address)));
+            return true;
+        } catch (ConfigException taken) {
+            warn.accept("the schema registry is off: " + taken.getMessage() + " with BARNABAS_SCHEMAS_PORT");
+            return false;
+        }
     }
 
     /** The store of {@code start --dev}. It is the only one that a broker creates (rule U24). */

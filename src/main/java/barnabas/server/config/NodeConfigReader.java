@@ -15,6 +15,7 @@ import barnabas.config.LimitRows;
 import barnabas.config.LogRows;
 import barnabas.config.ManagementRows;
 import barnabas.config.NodeRows;
+import barnabas.config.SchemaRows;
 import barnabas.config.Setting;
 import barnabas.config.ShareRows;
 import barnabas.config.TlsRows;
@@ -36,6 +37,7 @@ import barnabas.server.config.NodeConfig.Limits;
 import barnabas.server.config.NodeConfig.Listener;
 import barnabas.server.config.NodeConfig.LogDefaults;
 import barnabas.server.config.NodeConfig.Protection;
+import barnabas.server.config.NodeConfig.Schemas;
 import barnabas.server.config.NodeConfig.Topics;
 import barnabas.server.config.NodeConfig.Transactions;
 import barnabas.tls.CertificateCache;
@@ -58,6 +60,8 @@ import java.util.stream.Stream;
 record NodeConfigReader(Config node) {
     /** A replica takes less than a third of this. The rest of the heap is for requests, producers and caches. */
     private static final int HEAP_BYTES_PER_REPLICA = 64 << 10;
+
+    private static final long SCHEMA_BYTES_BY_DEFAULT_MAX = 64 << 20;
 
     private static final String DISCOVERY =
             "akka.management.cluster.bootstrap.contact-point-discovery.discovery-method";
@@ -83,6 +87,7 @@ record NodeConfigReader(Config node) {
                 .toList();
         String rack = read(NodeRows.RACK);
         int threads = read(NodeRows.THREADS);
+        Access access = access();
         NodeConfig read = new NodeConfig(
                 new BrokerId(read(NodeRows.BROKER_ID)),
                 Path.of(read(NodeRows.DATA_DIR)),
@@ -95,7 +100,7 @@ record NodeConfigReader(Config node) {
                 read(NodeRows.KAFKA_REBOOTSTRAP_PRODUCERS),
                 new SecurityReader(node).read(protections),
                 management,
-                access(),
+                access,
                 new CertificateReader(node, certificates).ofManagement(),
                 new CertificateReader(node, certificates).ofBrokers(),
                 cluster,
@@ -114,6 +119,7 @@ record NodeConfigReader(Config node) {
                 balance(),
                 log(),
                 new TieringReader(node).read(),
+                schemas(access),
                 limits(),
                 read(NodeRows.EVENTS_BYTES),
                 threads == 0 ? Runtime.getRuntime().availableProcessors() : threads,
@@ -203,15 +209,37 @@ record NodeConfigReader(Config node) {
         if (PasswordHash.isHash(access.password())) {
             requireHash(access.password());
         }
-        String host = read(ManagementRows.HOST);
-        boolean guarded = access.identifiesClients() || isGiven(ManagementRows.CERTIFICATE);
-        if (!guarded && !read(ManagementRows.INSECURE) && !Hosts.isLoopback(host)) {
-            throw invalid(
-                    ManagementRows.HOST,
-                    "other machines can reach '" + host + "' without a password: set management.password,"
-                            + " management.tls, or management.insecure = true if only trusted machines can reach it");
-        }
+        requireGuarded(access, ManagementRows.HOST, ManagementRows.INSECURE);
         return access;
+    }
+
+    /** Both ports for HTTP have the password and the certificate of the management port (rule R18). */
+    private void requireGuarded(Access access, Setting<String> hostSetting, Setting<Boolean> insecure) {
+        String host = read(hostSetting);
+        boolean guarded = access.identifiesClients() || isGiven(ManagementRows.CERTIFICATE);
+        if (!guarded && !read(insecure) && !Hosts.isLoopback(host)) {
+            throw invalid(
+                    hostSetting,
+                    "other machines can reach '" + host + "' without a password: set management.password,"
+                            + " management.tls, or " + insecure.name()
+                            + " = true if only trusted machines can reach it");
+        }
+    }
+
+    private Schemas schemas(Access access) {
+        Endpoint address = endpoint(SchemaRows.HOST, SchemaRows.PORT);
+        boolean isEnabled = read(SchemaRows.ENABLED);
+        if (isEnabled) {
+            requireGuarded(access, SchemaRows.HOST, SchemaRows.INSECURE);
+        }
+        long bytes = read(SchemaRows.BYTES);
+        return new Schemas(
+                isEnabled ? address : null,
+                bytes == 0
+                        ? Math.min(
+                                SCHEMA_BYTES_BY_DEFAULT_MAX,
+                                Runtime.getRuntime().maxMemory() / 8)
+                        : bytes);
     }
 
     private boolean isGiven(Setting<String> setting) {

@@ -30,7 +30,11 @@ final class UnusedVariables {
             "BARNABAS_BOOTSTRAP",
             "BARNABAS_CLIENT_CONFIG",
             "BARNABAS_MANAGEMENT",
-            "BARNABAS_MANAGEMENT_CA");
+            "BARNABAS_MANAGEMENT_CA",
+            "BARNABAS_SCHEMAS",
+            "BARNABAS_SCHEMAS_USER",
+            "BARNABAS_SCHEMAS_PASSWORD",
+            "BARNABAS_SCHEMAS_FROM_PASSWORD");
 
     /** What Kubernetes sets for each Service, besides NAME_PORT=tcp://…. */
     private static final Pattern OF_SERVICES = Pattern.compile(".*_(SERVICE_(HOST|PORT).*|PORT_\\d+_(TCP|UDP|SCTP).*)");

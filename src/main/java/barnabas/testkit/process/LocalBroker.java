@@ -30,7 +30,7 @@ public abstract class LocalBroker implements AutoCloseable {
     private static final int SHOWN_LINES_MAX = 20;
 
     private final Path folder;
-    private final List<Integer> ports = FreePorts.take(4);
+    private final List<Integer> ports = FreePorts.take(5);
     private final BrokerConfigFile config = new BrokerConfigFile();
 
     /** A broker that is killed leaves unpacked native libraries in its temporary folder. */
@@ -219,6 +219,15 @@ public abstract class LocalBroker implements AutoCloseable {
 
     public final URI management() {
         return URI.create("http://" + HOST + ":" + managementPort());
+    }
+
+    /** Lets the broker serve the schema registry from its next start on. Releases before 0.3.0 refuse these settings. */
+    public final void enableSchemaRegistry() {
+        set("schemas { enabled = true, port = " + schemaRegistry().getPort() + " }");
+    }
+
+    public final URI schemaRegistry() {
+        return URI.create("http://" + HOST + ":" + ports.get(4));
     }
 
     public final int kafkaPort() {

@@ -3,6 +3,7 @@ package barnabas.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.it.BrokerProcess;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
 import barnabas.testkit.process.Folders;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -78,9 +80,14 @@ final class MixedCluster implements AutoCloseable {
     void install(Node node, Version version) {
         // The store is in the environment, because all versions read the same file, and the oldest would refuse it.
         String store = version.hasTiering() ? storeFolder.toString() : "";
-        cluster.broker(node.id())
-                .from(version.distribution())
-                .through(List.of("env", "BARNABAS_TIERING_STORE=" + store));
+        BrokerProcess broker = cluster.broker(node.id());
+        List<String> command = new ArrayList<>(List.of("env", "BARNABAS_TIERING_STORE=" + store));
+        if (version.equals(Version.NEW)) {
+            command.addAll(List.of(
+                    "BARNABAS_SCHEMAS_ENABLED=true",
+                    "BARNABAS_SCHEMAS_PORT=" + broker.schemaRegistry().getPort()));
+        }
+        broker.from(version.distribution()).through(command);
         versions.put(node.id(), version);
     }
 

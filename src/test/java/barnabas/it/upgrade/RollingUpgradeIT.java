@@ -14,6 +14,7 @@ import barnabas.it.cluster.Node;
 import barnabas.it.disk.FlushLogView;
 import barnabas.it.upgrade.ClientsAtWork.Step;
 import barnabas.it.upgrade.MixedCluster.Forwarded;
+import barnabas.management.schemas.RegistryHttp;
 import barnabas.metadata.AccessUpdates;
 import barnabas.model.FeatureLevel;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -130,6 +131,11 @@ class RollingUpgradeIT {
         if (oldLevel < FeatureLevel.QUEUES) {
             queues.assertRefused();
         }
+        RegistryHttp registry = new RegistryHttp(cluster.broker(3).schemaRegistry());
+        assertThat(registry.register("orders-value", "\"string\"")).satisfies(refused -> {
+            assertThat(refused.errorCode()).isEqualTo(503);
+            assertThat(refused.text()).contains("barnabas cluster finalize");
+        });
         Node last = cluster.node(3);
         assertThat(brokers.run(last, "cluster finalize").out())
                 .contains("The feature level is " + FeatureLevel.NEWEST + " now, and was " + oldLevel);
@@ -138,6 +144,10 @@ class RollingUpgradeIT {
             cluster.flushLog(node).awaitInUse(ClientsAtWork.TOPIC, ClientsAtWork.PARTITIONS);
         }
         queues.assertWorks();
+        int id = registry.register("orders-value", "\"string\"").ok().path("id").asInt();
+        new RegistryHttp(cluster.broker(1).schemaRegistry())
+                .get("/schemas/ids/" + id)
+                .ok();
         theOldVersionRefusesTheData(brokers, last, old);
     }
 

@@ -1,0 +1,73 @@
+package barnabas.cli.schema;
+
+import barnabas.cli.common.CommandFailure;
+import barnabas.input.SavedText;
+import barnabas.input.UserFiles;
+import barnabas.schema.SchemaReference;
+import barnabas.schema.VersionKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments that name a subject, and a file with a schema for it. */
+final class SchemaFile {
+    private static final Pattern REFERENCE = Pattern.compile("(?<name>[^=]+)=(?<subject>.+?)(:(?<version>\\d{1,9}))?");
+
+    @Parameters(index = "0", paramLabel = "SUBJECT", description = "Usually TOPIC-value or TOPIC-key")
+    private String subject = "";
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "An Avro schema, such as order.avsc")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--reference",
+            paramLabel = "NAME=SUBJECT[:VERSION]",
+            description = "A type that the schema uses by its name, and where it is registered. Without a version, the"
+                    + " latest. Can be repeated")
+    private List<String> references = new ArrayList<>();
+
+    String subject() {
+        return subject;
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** The body of a request with this schema. */
+    Map<String, Object> body() {
+        return Map.of(
+                "references", references.stream().map(SchemaFile::reference).toList(), "schema", text());
+    }
+
+    private String text() {
+        try {
+            SavedText saved = SavedText.of(UserFiles.bytes(file));
+            if (saved.fault() != null) {
+                throw CommandFailure.failed("Cannot read '" + file + "': " + saved.fault() + ".");
+            }
+            return saved.text();
+        } catch (IOException unreadable) {
+            throw CommandFailure.failed("Cannot read the schema: " + unreadable.getMessage() + ".", unreadable);
+        }
+    }
+
+    private static SchemaReference reference(String written) {
+        Matcher parts = REFERENCE.matcher(written);
+        if (!parts.matches()) {
+            throw CommandFailure.usage(
+                    "--reference '" + written + "' is not NAME=SUBJECT[:VERSION], such as shop.Address=address:2.");
+        }
+        String version = parts.group("version");
+        return new SchemaReference(
+                parts.group("name"),
+                parts.group("subject"),
+                version == null ? VersionKey.LATEST : Integer.parseInt(version));
+    }
+}

@@ -1,0 +1,79 @@
+package barnabas.format;
+
+import barnabas.schema.Analysis;
+import barnabas.schema.SchemaError;
+import barnabas.schema.SchemaRefusal;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
+
+/** A parsed Avro schema. Its limits are checked BEFORE Avro's library sees it (rule R17). */
+final class AvroSchema {
+    private final String text;
+    private final List<String> dependencies;
+    private final Schema root;
+
+    /** The named types that the dependencies define. */
+    private final List<Schema> referenced;
+
+    private AvroSchema(String text, List<String> dependencies) {
+        this.text = text;
+        this.dependencies = dependencies;
+        Schema.Parser parser = parserWithDependencies();
+        this.referenced = List.copyOf(parser.getTypes().values());
+        this.root = call(() -> parser.parse(text));
+    }
+
+    /** Accepts any names and defaults, as other registries have. Throws a {@link SchemaRefusal}. */
+    static AvroSchema parse(Analysis.Resolved resolved) {
+        String text = resolved.schema().text();
+        List<String> dependencies = resolved.dependencies().stream()
+                .map(dependency -> dependency.text())
+                .toList();
+        AvroWeight.requireWithinLimits(text, dependencies);
+        return new AvroSchema(text, dependencies);
+    }
+
+    private Schema.Parser parserWithDependencies() {
+        // Avro's check of a default can take exponential time, so AvroDefaults makes it.
+        Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+        dependencies.forEach(dependency -> call(() -> parser.parse(dependency)));
+        return parser;
+    }
+
+    /** Avro reports faults of a schema with many kinds of exceptions, even with {@link NullPointerException}. */
+    private static <T> T call(Supplier<T> library) {
+        try {
+            return library.get();
+        } catch (RuntimeException invalid) {
+            String cause = Objects.requireNonNullElse(invalid.getMessage(), invalid.toString());
+            throw SchemaError.INVALID_SCHEMA.because("The Avro schema is invalid: " + cause);
+        }
+    }
+
+    /** Throws a {@link SchemaRefusal} for what Avro's specification forbids, and some clients could not parse. */
+    void requireValidNamesAndDefaults() {
+        Schema.Parser strict = new Schema.Parser(NameValidator.UTF_VALIDATOR).setValidateDefaults(false);
+        call(() -> strict.addTypes(referenced).parse(text));
+        new AvroDefaults().requireValid(AvroFields.of(root, referenced));
+    }
+
+    /** Rule R11: the text as Avro prints it, with the types of the dependencies left as names. */
+    @SuppressWarnings("deprecation") // Avro has no other way to print references.
+    String canonicalText() {
+        return call(() -> root.toString(referenced, false));
+    }
+
+    /** Rule R12: the same schema, with its further properties in their alphabetical order. */
+    AvroSchema inNormalForm() {
+        return new AvroSchema(JsonText.sorted(JsonText.parse(text)), dependencies);
+    }
+
+    /** Rule R16: why a consumer with this schema cannot read records of the writer. Empty if it can. */
+    Stream<String> whyCannotRead(AvroSchema writer) {
+        return new AvroIncompatibilities(root).with(writer.root);
+    }
+}

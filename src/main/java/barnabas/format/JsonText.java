@@ -1,0 +1,74 @@
+package barnabas.format;
+
+import barnabas.schema.SchemaError;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+
+/** Reads JSON that a user has sent, within the limits of rule R17. */
+public final class JsonText {
+    static final int NESTING_MAX = 100;
+
+    /** Each token becomes an object on the heap. A schema of the largest size has fewer. */
+    private static final int TOKENS_MAX = 250_000;
+
+    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(NESTING_MAX)
+                            .maxTokenCount(TOKENS_MAX)
+                            .build())
+                    // The table of names would keep the keys of all users' schemas.
+                    .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                    .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+                    .build())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+            .build();
+
+    private JsonText() {}
+
+    /** Throws a {@link barnabas.schema.SchemaRefusal} that says what is wrong, and where. */
+    static JsonNode parse(String text) {
+        try {
+            JsonNode tree = MAPPER.readTree(text);
+            if (tree.isMissingNode()) {
+                throw SchemaError.INVALID_SCHEMA.because("The schema is empty.");
+            }
+            return tree;
+        } catch (StreamConstraintsException beyondLimit) {
+            throw SchemaError.TOO_LARGE.because("The schema is beyond a limit: " + limitOf(beyondLimit) + ".");
+        } catch (JsonProcessingException invalid) {
+            throw SchemaError.INVALID_SCHEMA.because("The schema is not JSON: " + describe(invalid));
+        }
+    }
+
+    /** Jackson's message without the name of its method. */
+    public static String limitOf(StreamConstraintsException beyondLimit) {
+        return beyondLimit.getOriginalMessage().replaceFirst(", from `.*`", "");
+    }
+
+    /** The fault and its place, as the end of a sentence. */
+    public static String describe(JsonProcessingException invalid) {
+        JsonLocation at = invalid.getLocation();
+        String fault =
+                invalid.getOriginalMessage().replaceFirst("(?s) \\((start marker|for \\w+ starting|bound as).*", "");
+        return fault + (at == null ? "." : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ").");
+    }
+
+    /** Without white space, and with the keys of all objects in their alphabetical order. */
+    public static String sorted(JsonNode tree) {
+        try {
+            return MAPPER.writeValueAsString(tree);
+        } catch (JsonProcessingException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package barnabas.format;
+
+import barnabas.schema.Analysis;
+import barnabas.schema.Compatibility;
+import barnabas.schema.Digests;
+import barnabas.schema.Schema;
+import barnabas.schema.SchemaError;
+import barnabas.schema.SchemaLimits;
+import barnabas.schema.SchemaReference;
+import barnabas.schema.SchemaRefusal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Carries out an {@link Analysis}. That can keep a processor busy for seconds. */
+public final class SchemaAnalyser {
+    /** More would not help a reader. */
+    private static final int INCOMPATIBILITIES_MAX = 10;
+
+    private SchemaAnalyser() {}
+
+    /** Throws a {@link SchemaRefusal} if the schema is invalid or beyond a limit. */
+    public static Analysis.Result analyse(Analysis analysis) {
+        Schema sent = analysis.schema().schema();
+        AvroSchema parsed = AvroSchema.parse(analysis.schema());
+        if (analysis.form() == Analysis.Form.NORMAL) {
+            parsed = parsed.inNormalForm();
+        }
+        Schema canonical = sent.withText(parsed.canonicalText());
+        Schema stored = analysis.form() == Analysis.Form.AS_SENT ? sent : canonical;
+        SchemaLimits.requireStorable(stored);
+        Digests digests = new Digests(canonical.digest(), normalDigest(canonical));
+        Analysis.Comparison comparison = analysis.comparison();
+        if (comparison == null || comparison.accepted().contains(digests.canonical())) {
+            return new Analysis.Result(stored, digests, List.of());
+        }
+        parsed.requireValidNamesAndDefaults();
+        return new Analysis.Result(stored, digests, incompatibilities(parsed, comparison));
+    }
+
+    private static String normalDigest(Schema canonical) {
+        return canonical
+                .withText(JsonText.sorted(JsonText.parse(canonical.text())))
+                .withReferences(canonical.references().stream()
+                        .sorted(Comparator.comparing(SchemaReference::name))
+                        .toList())
+                .digest();
+    }
+
+    /** Ends at the newest version that the schema is incompatible with. */
+    private static List<String> incompatibilities(AvroSchema schema, Analysis.Comparison comparison) {
+        Compatibility level = comparison.level();
+        List<String> found = new ArrayList<>();
+        Iterator<Analysis.Earlier> versions = comparison.earlier().iterator();
+        while (level != Compatibility.NONE && found.isEmpty() && versions.hasNext()) {
+            Analysis.Earlier version = versions.next();
+            AvroSchema earlier = parseEarlier(version);
+            if (level.isBackward()) {
+                add(
+                        found,
+                        "The new schema cannot read records of version " + version.number(),
+                        schema.whyCannotRead(earlier));
+            }
+            if (level.isForward()) {
+                add(
+                        found,
+                        "Version " + version.number() + " cannot read records of the new schema",
+                        earlier.whyCannotRead(schema));
+            }
+        }
+        return found;
+    }
+
+    private static AvroSchema parseEarlier(Analysis.Earlier version) {
+        try {
+            return AvroSchema.parse(version.schema());
+        } catch (SchemaRefusal refusal) {
+            throw SchemaError.INCOMPATIBLE.because("The schema cannot be compared with version " + version.number()
+                    + ", which this release cannot parse. " + refusal.getMessage());
+        }
+    }
+
+    private static void add(List<String> found, String problem, Stream<String> causes) {
+        causes.limit(INCOMPATIBILITIES_MAX)
+                .forEach(cause -> found.add(SchemaRefusal.shorten(problem + ": " + cause + ".")));
+    }
+}

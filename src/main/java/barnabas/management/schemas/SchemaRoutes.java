@@ -1,0 +1,92 @@
+package barnabas.management.schemas;
+
+import akka.NotUsed;
+import akka.actor.typed.ActorSystem;
+import akka.http.javadsl.model.HttpResponse;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import barnabas.broker.schema.RegistryApi;
+import barnabas.broker.schema.SchemaCache;
+import barnabas.schema.SchemaRequest.GetSchema;
+import barnabas.schema.SchemaRequest.ListByPrefix;
+import barnabas.schema.SchemaRequest.ListOfSchema;
+import barnabas.schema.SchemaResponse.FoundSchema;
+import barnabas.schema.SchemaType;
+import barnabas.schema.Version;
+import barnabas.schema.Visibility;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The routes below {@code /schemas}. Consumers read by id, so the {@link SchemaCache} answers that. */
+record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> system) {
+    /** How many schemas of a list are read at the same time. */
+    private static final int READS_AHEAD = 4;
+
+    List<Route> routes() {
+        return List.of(
+                Route.of("GET /schemas/ids/{id}", this::byId),
+                Route.of("GET /schemas/ids/{id}/schema", call -> permitted(call, call.id())
+                        .thenApply(entry -> RegistryJson.text(entry.schema().text()))),
+                Route.of("GET /schemas/ids/{id}/subjects", call -> versionsOf(call)
+                        .thenApply(versions ->
+                                RegistryJson.array(call.slice(VersionLists.distinct(versions.map(Version::subject)))))),
+                Route.of("GET /schemas/ids/{id}/versions", call -> versionsOf(call)
+                        .thenApply(versions ->
+                                RegistryJson.array(call.slice(versions).map(RegistryJson::subjectAndNumber)))),
+                Route.of("GET /schemas/guids/{guid}", this::byGuid),
+                Route.of("GET /schemas", this::all),
+                Route.constant("GET /schemas/types", SchemaType.values()));
+    }
+
+    private CompletionStage<HttpResponse> byId(Call call) {
+        CompletionStage<ObjectNode> json =
+                permitted(call, call.id()).thenApply(entry -> RegistryJson.schema(entry.schema(), entry.guid()));
+        if (call.flag("fetchMaxId")) {
+            json = json.thenCompose(schema -> registry.read(new GetSchema(call.id()), FoundSchema.class)
+                    .thenApply(found -> schema.put("maxId", found.highestId())));
+        }
+        return json.thenApply(RegistryJson::ok);
+    }
+
+    private CompletionStage<HttpResponse> byGuid(Call call) {
+        return cache.idOf(call.guid()).thenCompose(id -> permitted(call, id)
+                .thenApply(entry -> RegistryJson.ok(
+                        RegistryJson.schema(entry.schema(), entry.guid()).put("id", id))));
+    }
+
+    /** Rule R19: the user needs DESCRIBE on one subject that has the schema. */
+    private CompletionStage<SchemaCache.Entry> permitted(Call call, int id) {
+        SubjectAcls acls = call.acls();
+        return cache.get(id).thenCompose(entry -> {
+            if (acls.areUnlimited() || entry.hasSubject(acls::maySee)) {
+                return CompletableFuture.completedFuture(entry);
+            }
+            return new VersionLists(registry)
+                    .readVisible(call, after -> new ListOfSchema(id, Visibility.ALL, after))
+                    .thenCompose(visible -> visible.runWith(Sink.headOption(), system))
+                    .thenApply(version -> {
+                        entry.addSubject(version.orElseThrow(() -> acls.refusalOfSchema(id))
+                                .subject());
+                        return entry;
+                    });
+        });
+    }
+
+    private CompletionStage<Source<Version, NotUsed>> versionsOf(Call call) {
+        return permitted(call, call.id()).thenCompose(entry -> new VersionLists(registry)
+                .readVisible(call, after -> new ListOfSchema(call.id(), call.visibility(), after)));
+    }
+
+    private CompletionStage<HttpResponse> all(Call call) {
+        return new VersionLists(registry)
+                .readVisible(
+                        call,
+                        after -> new ListByPrefix(
+                                call.subjectPrefix(), call.visibilityOfList(), call.flag("latestOnly"), after))
+                .thenApply(versions ->
+                        RegistryJson.array(call.slice(versions).mapAsync(READS_AHEAD, version -> cache.get(version.id())
+                                .thenApply(entry -> RegistryJson.version(version, entry.schema())))));
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * The port of the schema registry, which serves Confluent's REST API. {@code docs/internals/schemas.md} defines the rules.
+ */
+@NullMarked
+package barnabas.management.schemas;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package barnabas.schema;
+
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What has to be found out about the text of a schema. That takes long, so it happens outside of the coordinator's actor
+ * (rule R5). All of it is immutable.
+ *
+ * @param form which text the result has
+ * @param comparison null if the schema only has to be recognized. Its names and defaults are not checked then
+ */
+public record Analysis(Resolved schema, Form form, @Nullable Comparison comparison) {
+    public enum Form {
+        AS_SENT,
+        CANONICAL,
+        NORMAL
+    }
+
+    /** @param dependencies all that the schema refers to, also indirectly. Each comes after those that it refers to */
+    public record Resolved(Schema schema, List<Schema> dependencies) {}
+
+    /** An earlier version of the subject. */
+    public record Earlier(int number, Resolved schema) {}
+
+    /**
+     * @param earlier the newest first
+     * @param accepted canonical digests of schemas that are not checked again, because the subject has them
+     */
+    public record Comparison(Compatibility level, List<Earlier> earlier, Set<String> accepted) {}
+
+    /** @param incompatibilities one sentence each, which names the field and the version */
+    public record Result(Schema schema, Digests digests, List<String> incompatibilities) {}
+}

@@ -1,0 +1,53 @@
+package barnabas.schema;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds the schemas that a schema refers to, within the limits of rule R17. Nothing else is fetched (rule R15). */
+record References(SchemaState state) {
+    /** The same schema, with a number in each reference to the latest version. Throws if a version is not visible. */
+    Schema withNumbers(Schema schema, Visibility visibility) {
+        return schema.withReferences(schema.references().stream()
+                .map(reference -> new SchemaReference(
+                        reference.name(),
+                        reference.subject(),
+                        target(reference, visibility).number()))
+                .toList());
+    }
+
+    private Version target(SchemaReference reference, Visibility visibility) {
+        return state.version(reference.target(), visibility)
+                .orElseThrow(() -> SchemaError.INVALID_SCHEMA.because("The reference '" + reference.name() + "' names "
+                        + reference.target().describe() + ", which does not exist."));
+    }
+
+    /** The schema with all that it refers to. */
+    Analysis.Resolved resolve(Schema schema) {
+        List<Schema> dependencies = new ArrayList<>();
+        collect(schema, new HashSet<>(), dependencies);
+        long bytes =
+                schema.bytes() + dependencies.stream().mapToLong(Schema::bytes).sum();
+        if (bytes > SchemaLimits.REFERENCED_BYTES_MAX) {
+            throw SchemaError.TOO_LARGE.because("With all that it refers to, the schema has " + bytes
+                    + " bytes, and the limit is " + SchemaLimits.REFERENCED_BYTES_MAX + ".");
+        }
+        return new Analysis.Resolved(schema, dependencies);
+    }
+
+    private void collect(Schema schema, Set<Integer> seenIds, List<Schema> dependencies) {
+        for (SchemaReference reference : schema.references()) {
+            int id = target(reference, Visibility.ALL).id();
+            if (seenIds.add(id)) {
+                if (seenIds.size() > SchemaLimits.REFERENCED_SCHEMAS_MAX) {
+                    throw SchemaError.TOO_LARGE.because("The schema refers to more than "
+                            + SchemaLimits.REFERENCED_SCHEMAS_MAX + " others, directly or indirectly.");
+                }
+                Schema dependency = state.requireSchema(id).schema();
+                collect(dependency, seenIds, dependencies);
+                dependencies.add(dependency);
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package barnabas.schema;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/** The limits of rule R17 that no setting changes. */
+public final class SchemaLimits {
+    public static final int SUBJECT_BYTES_MAX = 512;
+    public static final int SCHEMA_BYTES_MAX = 1 << 20;
+    public static final int REFERENCED_SCHEMAS_MAX = 100;
+    static final int REFERENCED_BYTES_MAX = 4 << 20;
+    static final int VERSIONS_MAX = 100_000;
+
+    /** The keys and values of one change. The topic takes batches of twice the largest schema. */
+    static final int CHANGE_BYTES_MAX = 3 * SCHEMA_BYTES_MAX / 2;
+
+    private SchemaLimits() {}
+
+    /** Throws if a schema is too large, or cannot be stored unchanged. */
+    public static void requireStorable(Schema schema) {
+        Stream<@Nullable String> texts = Stream.concat(
+                Stream.of(schema.text(), schema.metadata()),
+                schema.references().stream().map(SchemaReference::name));
+        if (!texts.filter(Objects::nonNull).allMatch(SchemaLimits::isUnicode)) {
+            throw SchemaError.INVALID_SCHEMA.because("The schema contains half of a Unicode surrogate pair.");
+        }
+        if (schema.bytes() > SCHEMA_BYTES_MAX) {
+            throw SchemaError.TOO_LARGE.because(
+                    "The schema has " + schema.bytes() + " bytes, and the limit is " + SCHEMA_BYTES_MAX + ".");
+        }
+    }
+
+    /** Throws unless a subject can have this name. */
+    public static void requireValidSubject(String subject) {
+        if (subject.isEmpty() || !isUnicode(subject) || subject.chars().anyMatch(Character::isISOControl)) {
+            throw SchemaError.INVALID_SUBJECT.because(
+                    "A subject needs a name of Unicode text without control characters.");
+        }
+        if (Utils.utf8Length(subject) > SUBJECT_BYTES_MAX) {
+            throw SchemaError.INVALID_SUBJECT.because(
+                    "The name of a subject can have " + SUBJECT_BYTES_MAX + " bytes at most.");
+        }
+        if (subject.startsWith(":.")) {
+            throw SchemaError.INVALID_SUBJECT.because(
+                    "The subject '" + subject + "' is in a context, and this registry has no contexts.");
+        }
+    }
+
+    private static boolean isUnicode(String text) {
+        return text.codePoints().noneMatch(point -> Character.getType(point) == Character.SURROGATE);
+    }
+}

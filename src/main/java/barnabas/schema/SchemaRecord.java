@@ -1,0 +1,22 @@
+package barnabas.schema;
+
+import org.jspecify.annotations.Nullable;
+
+/** A record of the registry's topic. Each one stands alone, because compaction leaves any subset of them (rule R3). */
+public sealed interface SchemaRecord {
+    /** @param stored null if the schema is gone */
+    record OfSchema(int id, @Nullable StoredSchema stored) implements SchemaRecord {}
+
+    /** @param version null if the version is deleted permanently */
+    record OfVersion(VersionKey key, @Nullable Version version) implements SchemaRecord {
+        static OfVersion of(Version version) {
+            return new OfVersion(version.key(), version);
+        }
+    }
+
+    /** @param settings null if none is set */
+    record OfSettings(String subject, @Nullable SubjectSettings settings) implements SchemaRecord {}
+
+    /** Rule R4: this record outlasts the schema that had the id. */
+    record HighestId(int id) implements SchemaRecord {}
+}

@@ -1,0 +1,46 @@
+package barnabas.schema;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+
+/** The response to a {@link SchemaRequest}. The names of the records and of their components travel between brokers. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+@JsonSubTypes({
+    @JsonSubTypes.Type(value = SchemaResponse.Refused.class, name = "refused"),
+    @JsonSubTypes.Type(value = SchemaResponse.NotServing.class, name = "not-serving"),
+    @JsonSubTypes.Type(value = SchemaResponse.Interrupted.class, name = "interrupted"),
+    @JsonSubTypes.Type(value = SchemaResponse.FoundSchema.class, name = "found-schema"),
+    @JsonSubTypes.Type(value = SchemaResponse.FoundVersion.class, name = "found-version"),
+    @JsonSubTypes.Type(value = SchemaResponse.FoundSettings.class, name = "found-settings"),
+    @JsonSubTypes.Type(value = SchemaResponse.VersionPage.class, name = "version-page"),
+    @JsonSubTypes.Type(value = SchemaResponse.Checked.class, name = "checked"),
+    @JsonSubTypes.Type(value = SchemaResponse.Registered.class, name = "registered"),
+    @JsonSubTypes.Type(value = SchemaResponse.Deleted.class, name = "deleted")
+})
+public sealed interface SchemaResponse {
+    record Refused(SchemaError error, String message) implements SchemaResponse {}
+
+    /** The broker is not the coordinator, or is still loading. It has done nothing. */
+    record NotServing() implements SchemaResponse {}
+
+    /** The coordinator could not finish the request. A change may have been made. */
+    record Interrupted() implements SchemaResponse {}
+
+    record FoundSchema(int id, Schema schema, int highestId) implements SchemaResponse {}
+
+    record FoundVersion(Version version, Schema schema) implements SchemaResponse {}
+
+    record FoundSettings(EffectiveSettings settings) implements SchemaResponse {}
+
+    record VersionPage(List<Version> versions, boolean hasMore) implements SchemaResponse {}
+
+    /** @param incompatibilities one sentence each; none if the schema is compatible */
+    record Checked(List<String> incompatibilities) implements SchemaResponse {}
+
+    /** @param added false if the subject had this version before */
+    record Registered(Version version, Schema schema, boolean added) implements SchemaResponse {}
+
+    /** @param versions their numbers */
+    record Deleted(List<Integer> versions) implements SchemaResponse {}
+}

@@ -1,0 +1,6 @@
+package barnabas.schema;
+
+/** The language in which a schema is written. */
+public enum SchemaType {
+    AVRO
+}

@@ -1,0 +1,4 @@
+package barnabas.schema;
+
+/** A schema with its id. */
+public record StoredSchema(int id, Schema schema, Digests digests) {}
