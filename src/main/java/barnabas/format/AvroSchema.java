@@ -12,15 +12,20 @@ import org.apache.avro.Schema;
 
 /** A parsed Avro schema. Its limits are checked BEFORE Avro's library sees it (rule R17). */
 final class AvroSchema {
+    /** Parsing so many characters takes about as long as comparing one type. */
+    private static final int CHARS_PER_STEP = 16;
+
     private final String text;
+    private final long weight;
     private final List<String> dependencies;
     private final Schema root;
 
     /** The named types that the dependencies define. */
     private final List<Schema> referenced;
 
-    private AvroSchema(String text, List<String> dependencies) {
+    private AvroSchema(String text, List<String> dependencies, long weight) {
         this.text = text;
+        this.weight = weight;
         this.dependencies = dependencies;
         Schema.Parser parser = parserWithDependencies();
         this.referenced = List.copyOf(parser.getTypes().values());
@@ -33,8 +38,7 @@ final class AvroSchema {
         List<String> dependencies = resolved.dependencies().stream()
                 .map(dependency -> dependency.text())
                 .toList();
-        AvroWeight.requireWithinLimits(text, dependencies);
-        return new AvroSchema(text, dependencies);
+        return new AvroSchema(text, dependencies, AvroWeight.requireWithinLimits(text, dependencies));
     }
 
     private Schema.Parser parserWithDependencies() {
@@ -69,7 +73,14 @@ final class AvroSchema {
 
     /** Rule R12: the same schema, with its further properties in their alphabetical order. */
     AvroSchema inNormalForm() {
-        return new AvroSchema(JsonText.sorted(JsonText.parse(text)), dependencies);
+        return new AvroSchema(JsonText.sorted(JsonText.parse(text)), dependencies, weight);
+    }
+
+    /** About how much work it was to parse the earlier schema, and is to compare this one with it. */
+    long stepsToCompareWith(AvroSchema earlier) {
+        long chars = earlier.text.length()
+                + earlier.dependencies.stream().mapToLong(String::length).sum();
+        return weight + earlier.weight + chars / CHARS_PER_STEP;
     }
 
     /** Rule R16: why a consumer with this schema cannot read records of the writer. Empty if it can. */

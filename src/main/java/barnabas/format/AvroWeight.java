@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Estimates from the JSON of an Avro schema how much work and memory Avro's library will need for it (rule R17). Each type
- * weighs 1, and a named type counts at each use, up to a recursion. A union's weight is multiplied by its number of records.
+ * weighs 1, and a named type counts at each use, up to a recursion. A union's weight is multiplied by its number of named types.
  * Names weigh by their length, because the library copies them into aliases and messages.
  */
 final class AvroWeight {
@@ -46,14 +46,14 @@ final class AvroWeight {
 
     private AvroWeight() {}
 
-    /** Throws a {@link barnabas.schema.SchemaRefusal} if the text is no JSON, too deep or too heavy. */
-    static void requireWithinLimits(String text, List<String> dependencies) {
+    /** Returns the weight. Throws a {@link barnabas.schema.SchemaRefusal} if the text is no JSON, too deep or too heavy. */
+    static long requireWithinLimits(String text, List<String> dependencies) {
         AvroWeight weight = new AvroWeight();
         dependencies.forEach(dependency -> weight.define(inScope(JsonText.parse(dependency), "")));
         Type root = inScope(JsonText.parse(text), "");
         weight.define(root);
         weight.work = 0;
-        weight.of(root, 1);
+        return weight.of(root, 1);
     }
 
     /** A named type sets the namespace for what it contains. */
@@ -105,12 +105,11 @@ final class AvroWeight {
             weight = requireLight(weight + of(inner, depth + 1));
         }
         enclosing.remove(type.json());
-        long records = type.json().isArray()
-                ? contained.stream()
-                        .filter(branch -> resolve(branch).isRecord())
-                        .count()
+        // Avro compares each branch of a reader's union with each of a writer's, and keeps all results.
+        long namedBranches = type.json().isArray()
+                ? contained.stream().filter(branch -> resolve(branch).isNamed()).count()
                 : 1;
-        return requireLight(weight * Math.max(1, records));
+        return requireLight(weight * Math.max(1, namedBranches));
     }
 
     /** The definition of a type that is given by its name. As in Avro, a name without a namespace is tried last. */
@@ -141,7 +140,7 @@ final class AvroWeight {
     private static long requireLight(long weight) {
         if (weight > WEIGHT_MAX) {
             throw SchemaError.TOO_LARGE.because("The schema has more than " + WEIGHT_MAX
-                    + " types, if a named type counts" + " at each use, and a union once for each of its records.");
+                    + " types, if a named type counts" + " at each use, and a union once for each of its named types.");
         }
         return weight;
     }

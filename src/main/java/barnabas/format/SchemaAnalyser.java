@@ -19,6 +19,9 @@ public final class SchemaAnalyser {
     /** More would not help a reader. */
     private static final int INCOMPATIBILITIES_MAX = 10;
 
+    /** For all versions of a transitive check together. They take some seconds, in which no other schema is analysed. */
+    private static final long STEPS_MAX = 3_000_000;
+
     private SchemaAnalyser() {}
 
     /** Throws a {@link SchemaRefusal} if the schema is invalid or beyond a limit. */
@@ -53,10 +56,15 @@ public final class SchemaAnalyser {
     private static List<String> incompatibilities(AvroSchema schema, Analysis.Comparison comparison) {
         Compatibility level = comparison.level();
         List<String> found = new ArrayList<>();
+        long steps = 0;
         Iterator<Analysis.Earlier> versions = comparison.earlier().iterator();
         while (level != Compatibility.NONE && found.isEmpty() && versions.hasNext()) {
             Analysis.Earlier version = versions.next();
             AvroSchema earlier = parseEarlier(version);
+            steps += schema.stepsToCompareWith(earlier);
+            if (steps > STEPS_MAX) {
+                throw SchemaLimits.tooMuchToCompare();
+            }
             if (level.isBackward()) {
                 add(
                         found,

@@ -12,6 +12,23 @@ import org.jspecify.annotations.Nullable;
  * @param comparison null if the schema only has to be recognized. Its names and defaults are not checked then
  */
 public record Analysis(Resolved schema, Form form, @Nullable Comparison comparison) {
+    /** What a list of a comparison takes for each schema in it. The texts belong to the registry's state. */
+    private static final int LISTED_SCHEMA_BYTES = 64;
+
+    /** The memory that this analysis holds besides the schema of its request. */
+    long listBytes() {
+        return comparison == null
+                ? 0
+                : LISTED_SCHEMA_BYTES
+                        * (comparison.accepted().size()
+                                + comparison.earlier().stream()
+                                        .mapToLong(version -> 1L
+                                                + version.schema()
+                                                        .dependencies()
+                                                        .size())
+                                        .sum());
+    }
+
     public enum Form {
         AS_SENT,
         CANONICAL,

@@ -88,7 +88,8 @@ record Deletions(SchemaState state) {
                 .findFirst();
         if (referrer.isPresent()) {
             throw SchemaError.IS_REFERENCED.because("The schema with the id "
-                    + referrer.get().id() + " refers to " + version.key().describe() + ": delete its versions "
+                    + referrer.get().id() + " has a reference to "
+                    + version.key().describe() + ": delete its versions "
                     + (permanent ? "permanently " : "") + "first.");
         }
     }

@@ -5,9 +5,11 @@ import barnabas.schema.SchemaRequest.GetSchemaByGuid;
 import barnabas.schema.SchemaRequest.GetSettings;
 import barnabas.schema.SchemaRequest.GetVersion;
 import barnabas.schema.SchemaRequest.ListByPrefix;
+import barnabas.schema.SchemaRequest.ListConfigured;
 import barnabas.schema.SchemaRequest.ListOfSchema;
 import barnabas.schema.SchemaRequest.ListOfSubject;
 import barnabas.schema.SchemaRequest.ListReferrers;
+import barnabas.schema.SchemaRequest.ListWithEqualSchema;
 import barnabas.schema.SchemaResponse.FoundSchema;
 import barnabas.schema.SchemaResponse.FoundSettings;
 import barnabas.schema.SchemaResponse.FoundVersion;
@@ -45,6 +47,13 @@ record Reads(SchemaState state) {
         } else if (request instanceof ListOfSchema list) {
             state.requireSchema(list.id());
             return page(state.versionsOf(list.id()).filter(list.visibility()::shows), list.after());
+        } else if (request instanceof ListWithEqualSchema list) {
+            return page(
+                    state.versionsWithSchemaLike(list.id()).sorted(Comparator.comparing(Version::key)), list.after());
+        } else if (request instanceof ListConfigured list) {
+            return page(
+                    state.configuredSubjects().stream().map(subject -> new Version(subject, 0, 0, false)),
+                    list.after());
         } else if (request instanceof ListReferrers list) {
             VersionKey key = state.requireVersion(list.key(), Visibility.ALL).key();
             return page(

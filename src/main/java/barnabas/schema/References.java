@@ -23,16 +23,22 @@ record References(SchemaState state) {
                         + reference.target().describe() + ", which does not exist."));
     }
 
-    /** The schema with all that it refers to. */
+    /** A schema of a request, with all that it refers to. */
     Analysis.Resolved resolve(Schema schema) {
-        List<Schema> dependencies = new ArrayList<>();
-        collect(schema, new HashSet<>(), dependencies);
-        long bytes =
-                schema.bytes() + dependencies.stream().mapToLong(Schema::bytes).sum();
+        Analysis.Resolved resolved = resolveStored(schema);
+        long bytes = schema.bytes()
+                + resolved.dependencies().stream().mapToLong(Schema::bytes).sum();
         if (bytes > SchemaLimits.REFERENCED_BYTES_MAX) {
             throw SchemaError.TOO_LARGE.because("With all that it refers to, the schema has " + bytes
                     + " bytes, and the limit is " + SchemaLimits.REFERENCED_BYTES_MAX + ".");
         }
+        return resolved;
+    }
+
+    /** The same without reading any text, because a check can need thousands of stored schemas. */
+    Analysis.Resolved resolveStored(Schema schema) {
+        List<Schema> dependencies = new ArrayList<>();
+        collect(schema, new HashSet<>(), dependencies);
         return new Analysis.Resolved(schema, dependencies);
     }
 

@@ -68,11 +68,12 @@ final class Registrations {
             comparison = comparisonOfNewVersion(subject);
         } else {
             VersionKey key = new VersionKey(subject, against);
+            Optional<Version> version = state.version(key, Visibility.LIVE);
             // A build checks against the latest version also before the first registration.
-            Stream<Version> versions = against == VersionKey.LATEST
-                    ? state.version(key, Visibility.LIVE).stream()
-                    : Stream.of(state.requireVersion(key, Visibility.LIVE));
-            comparison = new Analysis.Comparison(state.settings(subject).level(), earlier(versions), Set.of());
+            if (version.isEmpty() && against != VersionKey.LATEST) {
+                throw SchemaError.UNKNOWN_VERSION.because("There is no " + key.describe() + ".");
+            }
+            comparison = new Analysis.Comparison(state.settings(subject).level(), earlier(version.stream()), Set.of());
         }
         Schema schema = references.withNumbers(request.schema(), Visibility.LIVE);
         return new Analyse(new Analysis(references.resolve(schema), Analysis.Form.AS_SENT, comparison));
@@ -88,8 +89,17 @@ final class Registrations {
     }
 
     private List<Analysis.Earlier> earlier(Stream<Version> versions) {
-        return versions.map(version -> new Analysis.Earlier(version.number(), references.resolve(schemaOf(version))))
-                .toList();
+        List<Analysis.Earlier> earlier = new ArrayList<>();
+        int schemas = 0;
+        for (Version version : versions.toList()) {
+            Analysis.Resolved resolved = references.resolveStored(schemaOf(version));
+            schemas += 1 + resolved.dependencies().size();
+            if (schemas > SchemaLimits.COMPARED_SCHEMAS_MAX) {
+                throw SchemaLimits.tooMuchToCompare();
+            }
+            earlier.add(new Analysis.Earlier(version.number(), resolved));
+        }
+        return earlier;
     }
 
     /** The response to a registration that changes nothing, if that is known without an analysis. */

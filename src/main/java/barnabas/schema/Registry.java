@@ -41,7 +41,7 @@ public final class Registry {
             implements CoordinatorStep.Records<SchemaResponse> {}
 
     /** Its result has to be reported with {@link #analysed} or {@link #analysisFailed}. */
-    public record Job(long ticket, Analysis analysis) {}
+    public record Job(long ticket, Analysis analysis, boolean isForChange) {}
 
     public record Step(List<Answer> answers, List<Write> writes, List<Job> jobs)
             implements CoordinatorStep<SchemaResponse, Write> {
@@ -87,10 +87,10 @@ public final class Registry {
             Decision decision = decide(request, null);
             if (decision instanceof Respond respond) {
                 step.answers().add(new Answer(ticket, respond.response()));
-            } else if (admit(ticket, request, step)) {
+            } else if (admit(ticket, request, ((Analyse) decision).analysis().listBytes(), step)) {
                 carryOut(ticket, decision, step);
             }
-        } else if (admit(ticket, request, step)) {
+        } else if (admit(ticket, request, 0, step)) {
             changes.add(ticket);
             if (changes.size() == 1) {
                 beginNextChange(step);
@@ -100,9 +100,11 @@ public final class Registry {
     }
 
     /** Lets a request wait, or refuses it if too many do. */
-    private boolean admit(long ticket, SchemaRequest request, Step step) {
-        long bytes =
-                request instanceof SchemaRequest.WithSchema with ? with.schema().bytes() : 0;
+    private boolean admit(long ticket, SchemaRequest request, long furtherBytes, Step step) {
+        long bytes = furtherBytes
+                + (request instanceof SchemaRequest.WithSchema with
+                        ? with.schema().bytes()
+                        : 0);
         if (waiting.size() >= WAITING_MAX || waitingBytes + bytes > WAITING_BYTES_MAX) {
             step.answers()
                     .add(new Answer(
@@ -126,9 +128,8 @@ public final class Registry {
 
     private Step afterAnalysis(Job job, Decision decision) {
         Step step = Step.empty();
-        boolean isChange = !requestOf(job.ticket()).onlyReads();
         carryOut(job.ticket(), decision, step);
-        if (isChange && decision instanceof Respond) {
+        if (job.isForChange() && decision instanceof Respond) {
             changes.remove();
             beginNextChange(step);
         }
@@ -170,7 +171,8 @@ public final class Registry {
             step.answers().add(new Answer(ticket, respond.response()));
             forget(ticket);
         } else if (decision instanceof Analyse analyse) {
-            step.jobs().add(new Job(ticket, analyse.analysis()));
+            step.jobs()
+                    .add(new Job(ticket, analyse.analysis(), !requestOf(ticket).onlyReads()));
         } else if (decision instanceof Store store) {
             step.writes().add(new Write(store.records(), List.of(new Answer(ticket, store.response()))));
         }

@@ -16,7 +16,16 @@ public final class SchemaLimits {
     /** The keys and values of one change. The topic takes batches of twice the largest schema. */
     static final int CHANGE_BYTES_MAX = 3 * SCHEMA_BYTES_MAX / 2;
 
+    /** The earlier versions of one comparison, and the schemas that each of them refers to. */
+    static final int COMPARED_SCHEMAS_MAX = 50_000;
+
     private SchemaLimits() {}
+
+    public static SchemaRefusal tooMuchToCompare() {
+        return SchemaError.TOO_LARGE.because(
+                "The subject's versions are too many or too large to compare a schema with all of"
+                        + " them: soft-delete old versions, or choose a level that is not transitive.");
+    }
 
     /** Throws if a schema is too large, or cannot be stored unchanged. */
     public static void requireStorable(Schema schema) {

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = SchemaRequest.ListByPrefix.class, name = "list-by-prefix"),
     @JsonSubTypes.Type(value = SchemaRequest.ListOfSubject.class, name = "list-of-subject"),
     @JsonSubTypes.Type(value = SchemaRequest.ListOfSchema.class, name = "list-of-schema"),
+    @JsonSubTypes.Type(value = SchemaRequest.ListWithEqualSchema.class, name = "list-with-equal-schema"),
+    @JsonSubTypes.Type(value = SchemaRequest.ListConfigured.class, name = "list-configured"),
     @JsonSubTypes.Type(value = SchemaRequest.ListReferrers.class, name = "list-referrers"),
     @JsonSubTypes.Type(value = SchemaRequest.LookUp.class, name = "look-up"),
     @JsonSubTypes.Type(value = SchemaRequest.Check.class, name = "check"),
@@ -87,6 +89,12 @@ public sealed interface SchemaRequest extends CoordinatorRequest<SchemaResponse>
     record ListOfSubject(String subject, Visibility visibility, VersionKey after) implements Read {}
 
     record ListOfSchema(int id, Visibility visibility, VersionKey after) implements Read {}
+
+    /** All versions that have this schema, also under another id (rule R20). */
+    record ListWithEqualSchema(int id, VersionKey after) implements Read {}
+
+    /** The subjects that have settings of their own, whether or not they have versions. Each is listed as its version 0. */
+    record ListConfigured(VersionKey after) implements Read {}
 
     /** The live versions whose schemas refer to a version. */
     record ListReferrers(VersionKey key, VersionKey after) implements Read {}

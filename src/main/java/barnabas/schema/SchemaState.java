@@ -23,7 +23,7 @@ final class SchemaState {
 
     private final Map<Integer, StoredSchema> schemas = new HashMap<>();
     private final NavigableMap<String, NavigableMap<Integer, Version>> subjects = new TreeMap<>();
-    private final Map<String, SubjectSettings> settings = new HashMap<>();
+    private final Map<String, SubjectSettings> settings = new TreeMap<>();
 
     // After an import, one schema can have several ids (rule R20).
     private final Index<String, Integer> idsByDigest = new Index<>();
@@ -183,9 +183,18 @@ final class SchemaState {
         return versionsById.get(id).stream().flatMap(key -> version(key, Visibility.ALL).stream());
     }
 
+    Stream<Version> versionsWithSchemaLike(int id) {
+        return idsByDigest.get(requireSchema(id).digests().canonical()).stream().flatMap(this::versionsOf);
+    }
+
     /** The versions whose schemas refer to this one. */
     Stream<Version> referrers(VersionKey key) {
         return idsByReference.get(key).stream().flatMap(this::versionsOf);
+    }
+
+    /** In their order. */
+    Set<String> configuredSubjects() {
+        return settings.keySet();
     }
 
     EffectiveSettings settings(String subject) {

@@ -41,6 +41,8 @@ public final class AvroTexts {
         return Map.of(
                 "each record uses the one before twice", doubling(30, "int"),
                 "a union of chained records", chainedUnion(512),
+                "a union of many small types",
+                        "[" + fields(3000, at -> "{\"type\":\"fixed\",\"name\":\"F" + at + "\",\"size\":1}") + "]",
                 "deep JSON", "{\"type\":\"array\",\"items\":".repeat(5000) + "\"int\"" + "}".repeat(5000),
                 "deep through names",
                         record(

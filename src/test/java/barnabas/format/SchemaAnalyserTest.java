@@ -13,6 +13,7 @@ import barnabas.schema.Schema;
 import barnabas.schema.SchemaError;
 import barnabas.schema.SchemaRefusal;
 import barnabas.schema.SchemaType;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -195,6 +196,16 @@ class SchemaAnalyserTest {
     @Timeout(20)
     void aSchemaBeyondALimitIsRefused(String name) {
         assertRefused(AvroTexts.beyondLimits().get(name), SchemaError.TOO_LARGE, "");
+    }
+
+    @Test
+    void aTransitiveCheckOfHeavyVersionsEnds() {
+        Analysis.Resolved heavy = resolved(AvroTexts.doubling(15, "int"));
+        List<Analysis.Earlier> versions = Collections.nCopies(10_000, new Analysis.Earlier(1, heavy));
+        Analysis.Comparison all = new Analysis.Comparison(Compatibility.BACKWARD_TRANSITIVE, versions, Set.of());
+
+        assertThatThrownBy(() -> SchemaAnalyser.analyse(new Analysis(heavy, Analysis.Form.CANONICAL, all)))
+                .hasMessageContaining("not transitive");
     }
 
     @Test

@@ -13,6 +13,7 @@ import barnabas.schema.SchemaRequest.GetVersion;
 import barnabas.schema.SchemaRequest.Import;
 import barnabas.schema.SchemaRequest.ListByPrefix;
 import barnabas.schema.SchemaRequest.ListOfSubject;
+import barnabas.schema.SchemaRequest.ListWithEqualSchema;
 import barnabas.schema.SchemaRequest.LookUp;
 import barnabas.schema.SchemaRequest.Register;
 import barnabas.schema.SchemaRequest.SetConfig;
@@ -276,6 +277,9 @@ class RegistryTest {
                 .isEqualTo(new Registered(new Version("a", 4, 70, false), schema(text), true));
         assertAnswered(new Import("a", schema(text), 70, 4));
         assertAnswered(new Import("b", schema(text), 50, 1));
+        assertThat(((VersionPage) registry.ask(new ListWithEqualSchema(50, VersionKey.START))).versions())
+                .extracting(Version::id)
+                .containsExactly(70, 50);
         assertRefused(new Import("c", schema(order(2)), 70, 1), SchemaError.FORBIDDEN_BY_MODE);
         assertRefused(new Import("a", schema(order(2)), 71, 4), SchemaError.FORBIDDEN_BY_MODE);
         assertRefused(registration("a", order(2)), SchemaError.FORBIDDEN_BY_MODE);

@@ -85,7 +85,7 @@ public final class ClusterRegistry implements RegistryApi {
             } else if (mayHaveChanged && !request.repeatable()) {
                 fail("The registry's coordinator has not confirmed the deletion. It may have been made.");
             } else if (System.nanoTime() - deadlineNanos >= 0) {
-                fail("The registry has no coordinator that answers. It needs a majority of the replicas of "
+                fail("The registry's coordinator does not answer. It is busy, or lacks a majority of the replicas of "
                         + InternalTopicNames.SCHEMAS + ". Try again.");
             } else {
                 later(this::attempt, () -> fail("The broker is stopping."));

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -59,10 +60,14 @@ public final class SchemaCache {
         }
 
         public synchronized void addSubject(String subject) {
-            subjects.addFirst(subject);
+            subjects.addLast(subject);
             if (subjects.size() > SUBJECTS_MAX) {
-                subjects.removeLast();
+                subjects.removeFirst();
             }
+        }
+
+        private synchronized List<String> subjects() {
+            return List.copyOf(subjects);
         }
 
         private long bytes() {
@@ -143,6 +148,11 @@ public final class SchemaCache {
     }
 
     private synchronized Entry put(int id, Entry entry) {
+        Entry before = entries.get(id);
+        if (before != null && before.guid.equals(entry.guid)) {
+            // Without a coordinator, nobody could say again which subjects have the schema.
+            before.subjects().forEach(entry::addSubject);
+        }
         remove(id);
         entries.put(id, entry);
         ids.put(entry.guid, id);

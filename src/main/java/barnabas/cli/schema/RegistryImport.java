@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Copies the content of another registry into one, with all ids and version numbers (rule R20). It can be repeated. */
 final class RegistryImport {
@@ -73,7 +74,29 @@ final class RegistryImport {
         for (Key key : copied) {
             equal += isAsInSource(key) ? 1 : 0;
         }
+        if (!force) {
+            findWhatOnlyTheTargetHas();
+        }
         return equal;
+    }
+
+    /** An earlier import has copied it, and the source has removed it since. The import itself removes nothing for good. */
+    private void findWhatOnlyTheTargetHas() throws InterruptedException {
+        Set<String> configured = source.subjects().stream()
+                .filter(subject -> subject.config() != null)
+                .map(Subject::name)
+                .collect(Collectors.toSet());
+        for (Subject subject : new RegistryReader(target).read().subjects()) {
+            if (subject.config() != null && !configured.contains(subject.name())) {
+                problems.add("The source does not have the settings of '" + Printable.of(subject.name())
+                        + "': delete them here too.");
+            }
+            subject.versions().stream()
+                    .map(version -> new Key(subject.name(), version.version()))
+                    .filter(key -> !versions.containsKey(key))
+                    .forEach(key -> problems.add(
+                            "The source does not have " + key.describe() + ": delete it permanently here too."));
+        }
     }
 
     private void begin(boolean force) throws InterruptedException {

@@ -1,8 +1,11 @@
 package barnabas.cli.schema;
 
+import barnabas.cli.common.CommandFailure;
 import barnabas.cli.schema.RegistryClient.Answer;
 import barnabas.cli.schema.RegistryContent.Subject;
 import barnabas.cli.schema.RegistryContent.Version;
+import barnabas.events.Printable;
+import barnabas.schema.SchemaError;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,18 +14,38 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads all that a registry holds, with requests that every registry has (rule R20). */
 record RegistryReader(RegistryClient registry) {
-    private static final int NOT_FOUND = 404;
+    /** Another 404, such as that of a proxy, does not show that something is absent. */
+    private static final Set<Integer> ABSENT = Stream.of(
+                    SchemaError.UNKNOWN_SUBJECT,
+                    SchemaError.UNKNOWN_VERSION,
+                    SchemaError.UNKNOWN_SCHEMA,
+                    SchemaError.SUBJECT_HAS_NO_LEVEL)
+            .map(SchemaError::code)
+            .collect(Collectors.toSet());
+
+    /** The statuses for a subject without a mode, and of registries that have no modes. */
+    private static final Set<Integer> WITHOUT_MODE = Set.of(404, 405);
 
     /** Confluent's registry cuts off longer lists of subjects. */
     private static final int PAGE_SUBJECTS = 10_000;
 
     RegistryContent read() throws InterruptedException {
         List<Subject> subjects = new ArrayList<>();
-        for (String name : subjectNames()) {
-            subjects.add(subject(name));
+        Set<String> withVersions = subjectNames("");
+        Set<String> all = new TreeSet<>(withVersions);
+        all.addAll(subjectNames("&configured=true")); // Other registries ignore this parameter.
+        for (String name : all) {
+            Subject subject = subject(name);
+            if (subject.versions().isEmpty() && withVersions.contains(name)) {
+                throw CommandFailure.failed("The registry lists the subject '" + Printable.of(name)
+                        + "', and then denies it. If it was deleted meanwhile, repeat the command.");
+            }
+            subjects.add(subject);
         }
         return new RegistryContent(
                 RegistryContent.FORMAT,
@@ -32,14 +55,15 @@ record RegistryReader(RegistryClient registry) {
     }
 
     /** Also those in other contexts, so that an import can say that it has not copied them. */
-    private Set<String> subjectNames() throws InterruptedException {
+    private Set<String> subjectNames(String filter) throws InterruptedException {
         Answer contexts = registry.get("/contexts");
         String prefix = contexts.isOk() && contexts.body().size() > 1 ? "&subjectPrefix=:*:" : "";
         Set<String> names = new TreeSet<>();
         int before;
         do { // Some registries ignore the offset, so the list ends when it brings nothing new.
             before = names.size();
-            JsonNode page = registry.get("/subjects?deleted=true&limit=" + PAGE_SUBJECTS + "&offset=" + before + prefix)
+            JsonNode page = registry.get(
+                            "/subjects?deleted=true&limit=" + PAGE_SUBJECTS + "&offset=" + before + prefix + filter)
                     .orFail();
             page.forEach(name -> names.add(name.asText()));
         } while (names.size() > before);
@@ -58,11 +82,13 @@ record RegistryReader(RegistryClient registry) {
                             number, found.path("id").asInt(), !live.contains(number), Version.contentOf(found))));
         }
         String segment = RegistryClient.segment(name);
-        Answer mode = registry.get("/mode/" + segment); // Some registries have no modes.
+        Answer mode = registry.get("/mode/" + segment);
         return new Subject(
                 name,
                 find("/config/" + segment).map(RegistryReader::config).orElse(null),
-                mode.isOk() ? mode.body().path("mode").textValue() : null,
+                WITHOUT_MODE.contains(mode.status())
+                        ? null
+                        : mode.orFail().path("mode").textValue(),
                 versions);
     }
 
@@ -75,7 +101,7 @@ record RegistryReader(RegistryClient registry) {
     /** Empty if there is no such thing, for example because it was deleted meanwhile. */
     private Optional<JsonNode> find(String path) throws InterruptedException {
         Answer answer = registry.get(path);
-        return answer.status() == NOT_FOUND ? Optional.empty() : Optional.of(answer.orFail());
+        return ABSENT.contains(answer.code()) ? Optional.empty() : Optional.of(answer.orFail());
     }
 
     /** Rule R8: the level has another name in a change. */

@@ -16,6 +16,7 @@ import barnabas.schema.SchemaRecord;
 import barnabas.schema.SchemaRefusal;
 import barnabas.schema.SchemaRequest;
 import barnabas.schema.SchemaResponse;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +29,8 @@ import org.slf4j.LoggerFactory;
 /** The state machine of {@code __barnabas_schemas}. Carries out what the {@link Registry} decides. */
 public final class ActiveSchemas implements StateMachine<SchemaRequest, SchemaResponse, Registry.Write> {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveSchemas.class);
+
+    private static final Duration READ_WAITS_MAX = Duration.ofSeconds(3);
 
     /**
      * @param bytesMax the setting {@code schemas.bytes}
@@ -77,9 +80,9 @@ public final class ActiveSchemas implements StateMachine<SchemaRequest, SchemaRe
     }
 
     private void analyse(Registry.Job job) {
-        // The jobs of a former leadership must not hold up those of the next one.
-        CompletionStage<Analysis.@Nullable Result> analysis =
-                CompletableFuture.supplyAsync(() -> hasEnded ? null : SchemaAnalyser.analyse(job.analysis()), analyses);
+        long queuedNanos = lead.nanos().getAsLong();
+        CompletionStage<Analysis.Result> analysis =
+                CompletableFuture.supplyAsync(() -> analyseUnlessLate(job, queuedNanos), analyses);
         lead.work()
                 .whenDone(
                         analysis,
@@ -87,6 +90,14 @@ public final class ActiveSchemas implements StateMachine<SchemaRequest, SchemaRe
                                 result == null
                                         ? registry.analysisFailed(job, refusalOf(failure))
                                         : registry.analysed(job, result)));
+    }
+
+    /** Neither the jobs of a former leadership, nor a flood of checks, may hold up the changes. */
+    private Analysis.Result analyseUnlessLate(Registry.Job job, long queuedNanos) {
+        if (hasEnded || (!job.isForChange() && lead.nanos().getAsLong() - queuedNanos > READ_WAITS_MAX.toNanos())) {
+            throw SchemaError.TOO_MANY_REQUESTS.because("Too many schemas are waiting for their checks. Try again.");
+        }
+        return SchemaAnalyser.analyse(job.analysis());
     }
 
     private static SchemaRefusal refusalOf(@Nullable Throwable failure) {

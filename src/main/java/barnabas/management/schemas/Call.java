@@ -89,10 +89,10 @@ record Call(HttpRequest request, Map<String, String> arguments, RequestBody body
         return flag("deletedOnly") ? Visibility.ONLY_DELETED : visibility();
     }
 
-    /** The items that {@code offset} and {@code limit} select. A negative limit means that there is none. */
+    /** The items that {@code offset} and {@code limit} select. A limit below 1 means that there is none. */
     <T> Source<T, NotUsed> slice(Source<T, NotUsed> items) {
         int limit = numberParameter("limit", -1);
-        return items.drop(Math.max(0, numberParameter("offset", 0))).take(limit < 0 ? Long.MAX_VALUE : limit);
+        return items.drop(Math.max(0, numberParameter("offset", 0))).take(limit <= 0 ? Long.MAX_VALUE : limit);
     }
 
     private int numberParameter(String name, int byDefault) {

@@ -50,6 +50,7 @@ final class RegistryHandler {
     private final ActorSystem<?> system;
     private final Executor blocking;
     private final List<Route> routes = new ArrayList<>();
+    private final ResponseBudget responses = new ResponseBudget();
     private final Semaphore freeBytes = new Semaphore(IN_FLIGHT_BYTES_MAX);
 
     RegistryHandler(ActorSystem<?> system, RegistryApi registry, SchemaCache cache, Events auditLog) {
@@ -74,6 +75,7 @@ final class RegistryHandler {
             }
             return body(route, request)
                     .thenCompose(body -> route.handler().apply(new Call(request, route.argumentsIn(path), body)))
+                    .thenApply(responses::admit)
                     .exceptionally(RegistryHandler::responseTo)
                     .whenComplete((response, failure) -> freeBytes.release(bytes));
         } catch (SchemaRefusal refusal) {

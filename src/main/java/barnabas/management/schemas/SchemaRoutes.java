@@ -10,10 +10,10 @@ import barnabas.broker.schema.SchemaCache;
 import barnabas.schema.SchemaRequest.GetSchema;
 import barnabas.schema.SchemaRequest.ListByPrefix;
 import barnabas.schema.SchemaRequest.ListOfSchema;
+import barnabas.schema.SchemaRequest.ListWithEqualSchema;
 import barnabas.schema.SchemaResponse.FoundSchema;
 import barnabas.schema.SchemaType;
 import barnabas.schema.Version;
-import barnabas.schema.Visibility;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +64,7 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
                 return CompletableFuture.completedFuture(entry);
             }
             return new VersionLists(registry)
-                    .readVisible(call, after -> new ListOfSchema(id, Visibility.ALL, after))
+                    .readVisible(call, after -> new ListWithEqualSchema(id, after))
                     .thenCompose(visible -> visible.runWith(Sink.headOption(), system))
                     .thenApply(version -> {
                         entry.addSubject(version.orElseThrow(() -> acls.refusalOfSchema(id))
@@ -85,8 +85,9 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
                         call,
                         after -> new ListByPrefix(
                                 call.subjectPrefix(), call.visibilityOfList(), call.flag("latestOnly"), after))
-                .thenApply(versions ->
-                        RegistryJson.array(call.slice(versions).mapAsync(READS_AHEAD, version -> cache.get(version.id())
-                                .thenApply(entry -> RegistryJson.version(version, entry.schema())))));
+                .thenApply(versions -> RegistryJson.array(
+                                call.slice(versions).mapAsync(READS_AHEAD, version -> cache.get(version.id())
+                                        .thenApply(entry -> RegistryJson.version(version, entry.schema()))))
+                        .addAttribute(ResponseBudget.HAS_SCHEMAS, true));
     }
 }

@@ -99,9 +99,6 @@ record SettingsRoutes(RegistryApi registry, Changes changes) {
         SetConfig request =
                 new SetConfig(subject, call.body().level(), call.body().normalize(), mayAlter);
         Map<String, Object> config = config("compatibility", request.level(), request.normalize());
-        if (config.isEmpty()) {
-            throw SchemaError.INVALID_LEVEL.because("The body needs the field 'compatibility' or 'normalize'.");
-        }
         CompletionStage<FoundSettings> before =
                 changes.make(call, subject, request, FoundSettings.class, found -> config);
         Predicate<FoundSettings> wasAltered = found -> request.alters(found.settings());

@@ -16,6 +16,7 @@ import barnabas.schema.SchemaRequest.DeleteVersion;
 import barnabas.schema.SchemaRequest.GetVersion;
 import barnabas.schema.SchemaRequest.Import;
 import barnabas.schema.SchemaRequest.ListByPrefix;
+import barnabas.schema.SchemaRequest.ListConfigured;
 import barnabas.schema.SchemaRequest.ListOfSubject;
 import barnabas.schema.SchemaRequest.ListReferrers;
 import barnabas.schema.SchemaRequest.LookUp;
@@ -52,10 +53,14 @@ record SubjectRoutes(RegistryApi registry, SchemaCache cache, Changes changes) {
                         call -> check(call, call.version().number())));
     }
 
+    /** The parameter {@code configured} is this registry's own. An export finds the settings of all subjects with it. */
     private CompletionStage<HttpResponse> subjects(Call call) {
         return new VersionLists(registry)
                 .readVisible(
-                        call, after -> new ListByPrefix(call.subjectPrefix(), call.visibilityOfList(), true, after))
+                        call,
+                        after -> call.flag("configured")
+                                ? new ListConfigured(after)
+                                : new ListByPrefix(call.subjectPrefix(), call.visibilityOfList(), true, after))
                 .thenApply(latest -> RegistryJson.array(call.slice(latest).map(Version::subject)));
     }
 

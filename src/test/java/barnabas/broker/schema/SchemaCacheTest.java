@@ -63,6 +63,16 @@ class SchemaCacheTest {
     }
 
     @Test
+    void aRefreshKeepsTheSubjectsThroughWhichReadersWereAllowed() {
+        cache.get(1).toCompletableFuture().join().addSubject("orders-value");
+        nanos.addAndGet(Duration.ofHours(1).toNanos());
+
+        assertThat(cache.get(1).toCompletableFuture().join().hasSubject("orders-value"::equals))
+                .isTrue();
+        assertThat(asked).hasSize(2);
+    }
+
+    @Test
     void aDeletedSchemaIsGoneAfterAMinute() {
         read(1);
         error = SchemaError.UNKNOWN_SCHEMA;

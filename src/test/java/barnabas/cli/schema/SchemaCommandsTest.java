@@ -3,6 +3,7 @@ package barnabas.cli.schema;
 import static barnabas.format.AvroTexts.field;
 import static barnabas.format.AvroTexts.order;
 import static barnabas.format.AvroTexts.record;
+import static barnabas.management.schemas.RegistryHttp.body;
 import static barnabas.management.schemas.RegistryHttp.bodyWithReference;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,19 +98,46 @@ class SchemaCommandsTest {
                 .forEach(path -> source.delete("/subjects/" + path).ok());
         source.put("/config/copied-value", "{\"compatibility\":\"FULL\"}").ok();
         source.put("/mode/a-person", "{\"mode\":\"READONLY\"}").ok();
+        source.put("/config/future-value", "{\"compatibility\":\"FORWARD\"}").ok();
         Path export = folder.resolve("schemas.json");
         run(source, "export " + export).succeeded();
 
         assertThat(run(target, "import --from " + source.url()).succeeded()).contains("--finish");
         assertThat(target.register("new-value", order(14)).errorCode()).isEqualTo(42205);
+        assertARepetitionNamesWhatTheSourceHasRemoved();
         run(target, "import --finish --from " + export).succeeded();
 
-        assertThat(List.of("/schemas?deleted=true", "/config/copied-value", "/mode/a-person", "/mode"))
+        assertThat(List.of(
+                        "/schemas?deleted=true",
+                        "/config/copied-value",
+                        "/config/future-value",
+                        "/mode/a-person",
+                        "/mode"))
                 .allSatisfy(path -> assertThat(target.get(path).ok())
                         .isEqualTo(source.get(path).ok()));
         assertThat(target.register("new-value", order(14)).ok().path("id").asInt())
                 .isEqualTo(highest + 1);
         assertAnImportNamesWhatIsTaken(highest + 1);
+    }
+
+    private void assertARepetitionNamesWhatTheSourceHasRemoved() {
+        target.post(
+                        "/subjects/removed/versions",
+                        body(
+                                order(12),
+                                Map.of(
+                                        "id",
+                                        source.get("/subjects/copied-value/versions/2")
+                                                .ok()
+                                                .path("id"))))
+                .ok();
+
+        CommandRun repeated = run(target, "import --finish --from " + source.url());
+
+        assertThat(repeated.exitCode()).isEqualTo(1);
+        assertThat(repeated.err()).contains("The source does not have version 1 of 'removed'");
+        target.delete("/subjects/removed").ok();
+        target.delete("/subjects/removed?permanent=true").ok();
     }
 
     private void assertAnImportNamesWhatIsTaken(int id) {

@@ -9,6 +9,10 @@ import static org.awaitility.Awaitility.await;
 import barnabas.format.AvroTexts;
 import barnabas.it.BrokerProcess;
 import barnabas.management.schemas.RegistryHttp;
+import barnabas.testkit.process.LocalBroker;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -103,6 +107,35 @@ class SmallHeapIT {
         } finally {
             clients.shutdownNow();
         }
+    }
+
+    @Test
+    void clientsThatDoNotReadLargeResponsesFillABudgetAndNotTheHeap() throws IOException {
+        String quotes = "{\"type\":\"int\",\"note\":\"" + "\\\"".repeat(500_000) + "\"}";
+        http.register("unread", quotes).ok();
+        List<Socket> clients = new ArrayList<>();
+        try {
+            for (int count = 0; count < 100; count++) {
+                Socket client = new Socket();
+                clients.add(client);
+                client.setReceiveBufferSize(4096);
+                client.connect(LocalBroker.address(BROKER.schemaRegistry().getPort()));
+                // Several requests, because the system's buffers can take one whole response.
+                client.getOutputStream()
+                        .write("GET /subjects/unread/versions/1 HTTP/1.1\r\nHost: localhost\r\n\r\n"
+                                .repeat(4)
+                                .getBytes(StandardCharsets.US_ASCII));
+            }
+            await().until(() -> http.get("/subjects/unread/versions/1").status() == 429);
+            http.get("/config").ok();
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+        }
+        await().until(() -> http.get("/schemas").status() == 200);
+        http.delete("/subjects/unread").ok();
+        http.delete("/subjects/unread?permanent=true").ok();
     }
 
     /** The euro sign makes Java keep each character of the text in two bytes. */
