@@ -54,7 +54,7 @@ public record ChangeEvents(Events events, Requester requester, String request) {
         emit(event(EventKind.LEADER_MOVED).at(topic, partition).with("to", broker));
     }
 
-    /** @param subject empty for the global settings of the schema registry */
+    /** The subject is empty for the global settings of the schema registry. */
     public void schemasChanged(String subject, Map<String, ?> details) {
         Event event = event(EventKind.SCHEMAS_CHANGED);
         for (Map.Entry<String, ?> detail : details.entrySet()) {

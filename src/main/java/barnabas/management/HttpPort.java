@@ -32,6 +32,8 @@ public final class HttpPort {
     private static final Duration DRAIN_WITHIN = Duration.ofMillis(500);
 
     /**
+     * Where a port is bound, and who may use it.
+     *
      * @param name the section of the port's settings, for messages
      * @param port 0 selects a free one
      * @param visitors the users who may use the port besides the one of {@code access}

@@ -35,18 +35,20 @@ public record Analysis(Resolved schema, Form form, @Nullable Comparison comparis
         NORMAL
     }
 
-    /** @param dependencies all that the schema refers to, also indirectly. Each comes after those that it refers to */
+    /** A schema with all that it refers to, also indirectly. Each dependency comes after those that it refers to. */
     public record Resolved(Schema schema, List<Schema> dependencies) {}
 
     /** An earlier version of the subject. */
     public record Earlier(int number, Resolved schema) {}
 
     /**
+     * What a new schema is compared with.
+     *
      * @param earlier the newest first
      * @param accepted canonical digests of schemas that are not checked again, because the subject has them
      */
     public record Comparison(Compatibility level, List<Earlier> earlier, Set<String> accepted) {}
 
-    /** @param incompatibilities one sentence each, which names the field and the version */
+    /** The schema in the wanted form. Each incompatibility is a sentence that names the field and the version. */
     public record Result(Schema schema, Digests digests, List<String> incompatibilities) {}
 }

@@ -45,7 +45,7 @@ public enum SchemaError {
         return code < 1000 ? code : code / 100;
     }
 
-    /** @param sentence names the cause, for people */
+    /** This error with a sentence that names its cause, for people. */
     public SchemaRefusal because(String sentence) {
         return new SchemaRefusal(this, sentence);
     }

@@ -83,7 +83,7 @@ public sealed interface SchemaRequest extends CoordinatorRequest<SchemaResponse>
 
     // Lists are answered with a VersionPage, which begins behind the version `after`.
 
-    /** @param latestOnly whether each subject shows one version. It then counts as deleted if all its versions are */
+    /** With {@code latestOnly}, each subject shows one version. That is a deleted one only if all its versions are. */
     record ListByPrefix(String prefix, Visibility visibility, boolean latestOnly, VersionKey after) implements Read {}
 
     record ListOfSubject(String subject, Visibility visibility, VersionKey after) implements Read {}
@@ -147,6 +147,8 @@ public sealed interface SchemaRequest extends CoordinatorRequest<SchemaResponse>
     record DeleteConfig(String subject) implements Deletion {}
 
     /**
+     * Sets the mode of a subject, or the global one.
+     *
      * @param force whether an import may begin although there are versions
      * @param highestId later schemas get ids above this one
      */

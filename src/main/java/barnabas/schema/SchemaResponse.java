@@ -35,12 +35,12 @@ public sealed interface SchemaResponse {
 
     record VersionPage(List<Version> versions, boolean hasMore) implements SchemaResponse {}
 
-    /** @param incompatibilities one sentence each; none if the schema is compatible */
+    /** Has one sentence for each incompatibility, and none if the schema is compatible. */
     record Checked(List<String> incompatibilities) implements SchemaResponse {}
 
-    /** @param added false if the subject had this version before */
+    /** The version that has the schema. It is not {@code added} if the subject had it before. */
     record Registered(Version version, Schema schema, boolean added) implements SchemaResponse {}
 
-    /** @param versions their numbers */
+    /** The numbers of the deleted versions. */
     record Deleted(List<Integer> versions) implements SchemaResponse {}
 }

@@ -13,7 +13,7 @@ public final class AvroTexts {
         return "{\"type\":\"record\",\"name\":\"" + name + "\",\"fields\":[" + String.join(",", fields) + "]}";
     }
 
-    /** @param type a name, or JSON */
+    /** A field whose type is a name, or JSON. */
     public static String field(String name, String type) {
         return "{\"name\":\"" + name + "\",\"type\":" + json(type) + "}";
     }

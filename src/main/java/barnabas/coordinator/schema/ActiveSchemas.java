@@ -33,6 +33,8 @@ public final class ActiveSchemas implements StateMachine<SchemaRequest, SchemaRe
     private static final Duration READ_WAITS_MAX = Duration.ofSeconds(3);
 
     /**
+     * What the state machines of a broker share.
+     *
      * @param bytesMax the setting {@code schemas.bytes}
      * @param analyses one thread, so that only one schema at a time needs memory for its analysis (rule R5)
      */

@@ -38,7 +38,7 @@ public final class HttpConnections extends Inet.AbstractSocketOption {
     /** Akka does not report that a client has closed its connection. It stays here until its deadline at most. */
     private final Map<InetSocketAddress, Waiting> waiting = new ConcurrentHashMap<>();
 
-    /** @param port its name in the log */
+    /** The port has this name in the log. */
     public HttpConnections(ActorSystem<?> system, String port) {
         this.unauthenticated = new Unauthenticated(port, Unauthenticated.INTERNAL_PORT_MAX);
         Config config = system.settings().config();
