@@ -34,6 +34,7 @@ class ClientCommandsTest {
                         "topic",
                         "group",
                         "transaction",
+                        "schema",
                         "cluster",
                         "remote",
                         "produce",

@@ -36,7 +36,7 @@ final class Samples {
         List.of(int.class, Integer.class).forEach(type -> given.put(type, List.of(7)));
         List.of(long.class, Long.class).forEach(type -> given.put(type, List.of(1L << 40)));
         List.of(double.class, Double.class).forEach(type -> given.put(type, List.of(2.5)));
-        given.put(boolean.class, List.of(true));
+        List.of(boolean.class, Boolean.class).forEach(type -> given.put(type, List.of(true)));
         given.put(String.class, List.of(TEXT));
         given.put(Duration.class, List.of(Duration.ofMillis(1500)));
         Uuid id = new Uuid(1, 2);
