@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -41,6 +42,7 @@ final class Samples {
         given.put(Duration.class, List.of(Duration.ofMillis(1500)));
         Uuid id = new Uuid(1, 2);
         given.put(Uuid.class, List.of(id));
+        given.put(UUID.class, List.of(new UUID(1, 2)));
         given.put(ByteBuffer.class, List.of(ByteBuffer.wrap(new byte[] {1, 2})));
         given.put(Errors.class, List.of(Errors.NOT_CONTROLLER));
         BrokerId one = new BrokerId(1);

@@ -4,6 +4,7 @@ import static barnabas.format.AvroTexts.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.it.Clients;
 import barnabas.management.schemas.RegistryHttp;
 import barnabas.management.schemas.RegistryHttp.Answer;
 import barnabas.model.InternalTopicNames;
@@ -14,6 +15,8 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -28,11 +31,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many clients register schemas through all brokers, while the coordinator is killed, cut off and paused (rules R4 to R6). */
+/** Many clients register schemas through all brokers, while the coordinator is killed, cut off, paused and moved (rules R4 to R6). */
 @Tag("cluster")
 class SchemaHistoryIT {
     private static final int CLIENTS = 6;
@@ -59,6 +65,7 @@ class SchemaHistoryIT {
                 disturbCoordinator(cluster, clients, Broker::kill, Broker::restart);
                 disturbCoordinator(cluster, clients, Broker::isolate, Broker::reconnect);
                 disturbCoordinator(cluster, clients, Broker::pause, Broker::resume);
+                moveTheReplicaOfTheCoordinatorAwayAndBack(cluster, clients);
             }
             awaitProgress(clients);
             isOver = true;
@@ -86,6 +93,27 @@ class SchemaHistoryIT {
                 register(new RegistryHttp(healthy.schemaRegistry()), "during-faults", variants.incrementAndGet())
                         != null);
         repair.accept(coordinator);
+    }
+
+    private void moveTheReplicaOfTheCoordinatorAwayAndBack(BarnabasCluster cluster, List<Future<?>> clients)
+            throws Exception {
+        int coordinator = cluster.leader(InternalTopicNames.SCHEMAS, 0).id();
+        List<Integer> others = IntStream.rangeClosed(1, 3)
+                .filter(id -> id != coordinator)
+                .boxed()
+                .toList();
+        TopicPartition partition = new TopicPartition(InternalTopicNames.SCHEMAS, 0);
+        try (Admin admin = new Clients(cluster.bootstrapServers()).admin()) {
+            for (List<Integer> replicas : List.of(others, List.of(coordinator, others.get(0), others.get(1)))) {
+                admin.alterPartitionReassignments(
+                                Map.of(partition, Optional.of(new NewPartitionReassignment(replicas))))
+                        .all()
+                        .get();
+                await().until(() ->
+                        admin.listPartitionReassignments().reassignments().get().isEmpty());
+                awaitProgress(clients);
+            }
+        }
     }
 
     private void awaitProgress(List<Future<?>> clients) {

@@ -159,6 +159,24 @@ class NodeConfigTest {
         assertThat(NodeConfig.development(warning -> {}).access().writable()).isTrue();
     }
 
+    /** Rule R18. That the management port is declared insecure says nothing about the port of the schemas. */
+    @Test
+    void theSchemaRegistryIsOffAndNeedsProtectionOnTheNetwork() {
+        String exposed = "barnabas { schemas { enabled = true, host = \"0.0.0.0\" }, management.insecure = true }\n";
+
+        assertThat(of("barnabas.schemas.host = \"0.0.0.0\"").schemas().address())
+                .isNull();
+        assertThatThrownBy(() -> of(exposed))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("schemas.insecure = true");
+        assertThat(of(exposed + "barnabas.schemas.insecure = true").schemas().address())
+                .hasToString("0.0.0.0:8081");
+        assertThat(of(exposed + "barnabas.management.password = pears")
+                        .schemas()
+                        .address())
+                .isNotNull();
+    }
+
     @Test
     void certificatesAreReadWithTheConfiguration() {
         assertThat(of("").tls()).isNull();
