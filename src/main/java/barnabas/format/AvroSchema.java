@@ -11,10 +11,7 @@ import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
 /** A parsed Avro schema. Its limits are checked BEFORE Avro's library sees it (rule R17). */
-final class AvroSchema {
-    /** Parsing so many characters takes about as long as comparing one type. */
-    private static final int CHARS_PER_STEP = 16;
-
+final class AvroSchema implements ParsedSchema {
     private final String text;
     private final long weight;
     private final List<String> dependencies;
@@ -36,7 +33,8 @@ final class AvroSchema {
     static AvroSchema parse(Analysis.Resolved resolved) {
         String text = resolved.schema().text();
         List<String> dependencies = resolved.dependencies().stream()
-                .map(dependency -> dependency.text())
+                .map(dependency -> dependency.schema().text())
+                .distinct()
                 .toList();
         return new AvroSchema(text, dependencies, AvroWeight.requireWithinLimits(text, dependencies));
     }
@@ -58,8 +56,8 @@ final class AvroSchema {
         }
     }
 
-    /** Throws a {@link SchemaRefusal} for what Avro's specification forbids, and some clients could not parse. */
-    void requireValidNamesAndDefaults() {
+    @Override
+    public void requireValid() {
         Schema.Parser strict = new Schema.Parser(NameValidator.UTF_VALIDATOR).setValidateDefaults(false);
         call(() -> strict.addTypes(referenced).parse(text));
         new AvroDefaults().requireValid(AvroFields.of(root, referenced));
@@ -67,24 +65,24 @@ final class AvroSchema {
 
     /** Rule R11: the text as Avro prints it, with the types of the dependencies left as names. */
     @SuppressWarnings("deprecation") // Avro has no other way to print references.
-    String canonicalText() {
+    @Override
+    public String canonicalText() {
         return call(() -> root.toString(referenced, false));
     }
 
     /** Rule R12: the same schema, with its further properties in their alphabetical order. */
-    AvroSchema inNormalForm() {
+    @Override
+    public AvroSchema inNormalForm() {
         return new AvroSchema(JsonText.sorted(JsonText.parse(text)), dependencies, weight);
     }
 
-    /** About how much work it was to parse the earlier schema, and is to compare this one with it. */
-    long stepsToCompareWith(AvroSchema earlier) {
-        long chars = earlier.text.length()
-                + earlier.dependencies.stream().mapToLong(String::length).sum();
-        return weight + earlier.weight + chars / CHARS_PER_STEP;
+    @Override
+    public long weight() {
+        return weight;
     }
 
-    /** Rule R16: why a consumer with this schema cannot read records of the writer. Empty if it can. */
-    Stream<String> whyCannotRead(AvroSchema writer) {
-        return new AvroIncompatibilities(root).with(writer.root);
+    @Override
+    public Stream<String> whyCannotRead(ParsedSchema writer) {
+        return new AvroIncompatibilities(root).with(((AvroSchema) writer).root);
     }
 }

@@ -48,6 +48,8 @@ final class AvroWeight {
 
     /** Returns the weight. Throws a {@link barnabas.schema.SchemaRefusal} if the text is no JSON, too deep or too heavy. */
     static long requireWithinLimits(String text, List<String> dependencies) {
+        JsonText.requireFewTokens(
+                Stream.concat(Stream.of(text), dependencies.stream()).toList());
         AvroWeight weight = new AvroWeight();
         dependencies.forEach(dependency -> weight.define(inScope(JsonText.parse(dependency), "")));
         Type root = inScope(JsonText.parse(text), "");

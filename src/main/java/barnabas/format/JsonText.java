@@ -3,6 +3,7 @@ package barnabas.format;
 import barnabas.schema.SchemaError;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
@@ -12,6 +13,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.util.List;
 
 /** Reads JSON that a user has sent, within the limits of rule R17. */
 public final class JsonText {
@@ -30,6 +33,9 @@ public final class JsonText {
                     .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            // The bounds of a JSON Schema must not be rounded.
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
             .build();
 
@@ -47,6 +53,24 @@ public final class JsonText {
             throw SchemaError.TOO_LARGE.because("The schema is beyond a limit: " + limitOf(beyondLimit) + ".");
         } catch (JsonProcessingException invalid) {
             throw SchemaError.INVALID_SCHEMA.because("The schema is not JSON: " + describe(invalid));
+        }
+    }
+
+    /** Throws if texts that are held at the same time have more tokens than one may have. */
+    static void requireFewTokens(List<String> texts) {
+        long tokens = 0;
+        for (String text : texts) {
+            try (JsonParser parser = MAPPER.createParser(text)) {
+                while (parser.nextToken() != null) {
+                    tokens++;
+                }
+            } catch (IOException invalid) {
+                return; // Parsing reports this.
+            }
+            if (tokens > TOKENS_MAX) {
+                throw SchemaError.TOO_LARGE.because(
+                        "With all that it refers to, the schema has more than " + TOKENS_MAX + " tokens of JSON.");
+            }
         }
     }
 

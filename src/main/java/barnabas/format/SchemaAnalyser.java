@@ -8,6 +8,7 @@ import barnabas.schema.SchemaError;
 import barnabas.schema.SchemaLimits;
 import barnabas.schema.SchemaReference;
 import barnabas.schema.SchemaRefusal;
+import barnabas.schema.SchemaType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -22,12 +23,15 @@ public final class SchemaAnalyser {
     /** For all versions of a transitive check together. They take some seconds, in which no other schema is analysed. */
     private static final long STEPS_MAX = 3_000_000;
 
+    /** Parsing so many characters takes about as long as comparing one type. */
+    private static final int CHARS_PER_STEP = 16;
+
     private SchemaAnalyser() {}
 
     /** Throws a {@link SchemaRefusal} if the schema is invalid or beyond a limit. */
     public static Analysis.Result analyse(Analysis analysis) {
         Schema sent = analysis.schema().schema();
-        AvroSchema parsed = AvroSchema.parse(analysis.schema());
+        ParsedSchema parsed = ParsedSchema.of(analysis.schema());
         if (analysis.form() == Analysis.Form.NORMAL) {
             parsed = parsed.inNormalForm();
         }
@@ -39,8 +43,8 @@ public final class SchemaAnalyser {
         if (comparison == null || comparison.accepted().contains(digests.canonical())) {
             return new Analysis.Result(stored, digests, List.of());
         }
-        parsed.requireValidNamesAndDefaults();
-        return new Analysis.Result(stored, digests, incompatibilities(parsed, comparison));
+        parsed.requireValid();
+        return new Analysis.Result(stored, digests, incompatibilities(sent.type(), parsed, comparison));
     }
 
     private static String normalDigest(Schema canonical) {
@@ -53,15 +57,21 @@ public final class SchemaAnalyser {
     }
 
     /** Ends at the newest version that the schema is incompatible with. */
-    private static List<String> incompatibilities(AvroSchema schema, Analysis.Comparison comparison) {
+    private static List<String> incompatibilities(
+            SchemaType type, ParsedSchema schema, Analysis.Comparison comparison) {
         Compatibility level = comparison.level();
         List<String> found = new ArrayList<>();
         long steps = 0;
         Iterator<Analysis.Earlier> versions = comparison.earlier().iterator();
         while (level != Compatibility.NONE && found.isEmpty() && versions.hasNext()) {
             Analysis.Earlier version = versions.next();
-            AvroSchema earlier = parseEarlier(version);
-            steps += schema.stepsToCompareWith(earlier);
+            SchemaType earlierType = version.schema().schema().type();
+            if (earlierType != type) {
+                return List.of("Version " + version.number() + " has the type " + earlierType
+                        + ", and the new schema has " + type + ".");
+            }
+            ParsedSchema earlier = parseEarlier(version);
+            steps += schema.weight() + earlier.weight() + charsOf(version.schema()) / CHARS_PER_STEP;
             if (steps > STEPS_MAX) {
                 throw SchemaLimits.tooMuchToCompare();
             }
@@ -81,9 +91,16 @@ public final class SchemaAnalyser {
         return found;
     }
 
-    private static AvroSchema parseEarlier(Analysis.Earlier version) {
+    private static long charsOf(Analysis.Resolved resolved) {
+        return resolved.schema().text().length()
+                + resolved.dependencies().stream()
+                        .mapToLong(dependency -> dependency.schema().text().length())
+                        .sum();
+    }
+
+    private static ParsedSchema parseEarlier(Analysis.Earlier version) {
         try {
-            return AvroSchema.parse(version.schema());
+            return ParsedSchema.of(version.schema());
         } catch (SchemaRefusal refusal) {
             throw SchemaError.INCOMPATIBLE.because("The schema cannot be compared with version " + version.number()
                     + ", which this release cannot parse. " + refusal.getMessage());

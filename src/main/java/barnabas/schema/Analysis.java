@@ -36,7 +36,10 @@ public record Analysis(Resolved schema, Form form, @Nullable Comparison comparis
     }
 
     /** A schema with all that it refers to, also indirectly. Each dependency comes after those that it refers to. */
-    public record Resolved(Schema schema, List<Schema> dependencies) {}
+    public record Resolved(Schema schema, List<Dependency> dependencies) {}
+
+    /** A schema, and the name by which another one refers to it. */
+    public record Dependency(String name, Schema schema) {}
 
     /** An earlier version of the subject. */
     public record Earlier(int number, Resolved schema) {}

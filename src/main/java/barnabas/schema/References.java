@@ -27,7 +27,9 @@ record References(SchemaState state) {
     Analysis.Resolved resolve(Schema schema) {
         Analysis.Resolved resolved = resolveStored(schema);
         long bytes = schema.bytes()
-                + resolved.dependencies().stream().mapToLong(Schema::bytes).sum();
+                + resolved.dependencies().stream()
+                        .mapToLong(dependency -> dependency.schema().bytes())
+                        .sum();
         if (bytes > SchemaLimits.REFERENCED_BYTES_MAX) {
             throw SchemaError.TOO_LARGE.because("With all that it refers to, the schema has " + bytes
                     + " bytes, and the limit is " + SchemaLimits.REFERENCED_BYTES_MAX + ".");
@@ -37,22 +39,26 @@ record References(SchemaState state) {
 
     /** The same without reading any text, because a check can need thousands of stored schemas. */
     Analysis.Resolved resolveStored(Schema schema) {
-        List<Schema> dependencies = new ArrayList<>();
+        List<Analysis.Dependency> dependencies = new ArrayList<>();
         collect(schema, new HashSet<>(), dependencies);
         return new Analysis.Resolved(schema, dependencies);
     }
 
-    private void collect(Schema schema, Set<Integer> seenIds, List<Schema> dependencies) {
+    private void collect(Schema schema, Set<SchemaReference> seen, List<Analysis.Dependency> dependencies) {
         for (SchemaReference reference : schema.references()) {
             int id = target(reference, Visibility.ALL).id();
-            if (seenIds.add(id)) {
-                if (seenIds.size() > SchemaLimits.REFERENCED_SCHEMAS_MAX) {
+            if (seen.add(reference)) {
+                if (seen.size() > SchemaLimits.REFERENCED_SCHEMAS_MAX) {
                     throw SchemaError.TOO_LARGE.because("The schema refers to more than "
                             + SchemaLimits.REFERENCED_SCHEMAS_MAX + " others, directly or indirectly.");
                 }
                 Schema dependency = state.requireSchema(id).schema();
-                collect(dependency, seenIds, dependencies);
-                dependencies.add(dependency);
+                if (dependency.type() != schema.type()) {
+                    throw SchemaError.INVALID_SCHEMA.because("The reference '" + reference.name()
+                            + "' names a schema of the type " + dependency.type() + ", and not " + schema.type() + ".");
+                }
+                collect(dependency, seen, dependencies);
+                dependencies.add(new Analysis.Dependency(reference.name(), dependency));
             }
         }
     }

@@ -2,5 +2,7 @@ package barnabas.schema;
 
 /** The language in which a schema is written. */
 public enum SchemaType {
-    AVRO
+    AVRO,
+    /** JSON Schema. */
+    JSON
 }

@@ -31,7 +31,9 @@ class SchemaAnalyserTest {
     private static Analysis.Resolved resolved(String text, String... dependencies) {
         return new Analysis.Resolved(
                 schema(text),
-                Stream.of(dependencies).map(SchemaAnalyserTest::schema).toList());
+                Stream.of(dependencies)
+                        .map(each -> new Analysis.Dependency("any", schema(each)))
+                        .toList());
     }
 
     private static Schema schema(String text) {

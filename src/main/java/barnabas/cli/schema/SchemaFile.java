@@ -4,6 +4,7 @@ import barnabas.cli.common.CommandFailure;
 import barnabas.input.SavedText;
 import barnabas.input.UserFiles;
 import barnabas.schema.SchemaReference;
+import barnabas.schema.SchemaType;
 import barnabas.schema.VersionKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -22,8 +24,14 @@ final class SchemaFile {
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "Usually TOPIC-value or TOPIC-key")
     private String subject = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "An Avro schema, such as order.avsc")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The schema, such as order.avsc or order.json")
     private Path file = Path.of("");
+
+    @Option(
+            names = "--type",
+            paramLabel = "avro|json",
+            description = "The schema's language. Default: json if the file's name ends with .json, else avro")
+    private @Nullable SchemaType type;
 
     @Option(
             names = "--reference",
@@ -42,8 +50,14 @@ final class SchemaFile {
 
     /** The body of a request with this schema. */
     Map<String, Object> body() {
+        SchemaType byName = file.toString().endsWith(".json") ? SchemaType.JSON : SchemaType.AVRO;
         return Map.of(
-                "references", references.stream().map(SchemaFile::reference).toList(), "schema", text());
+                "schemaType",
+                type == null ? byName : type,
+                "references",
+                references.stream().map(SchemaFile::reference).toList(),
+                "schema",
+                text());
     }
 
     private String text() {

@@ -17,6 +17,7 @@ import barnabas.management.http.Json;
 import barnabas.schema.Schema;
 import barnabas.schema.SchemaError;
 import barnabas.schema.SchemaRefusal;
+import barnabas.schema.SchemaType;
 import barnabas.schema.Version;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -40,6 +41,9 @@ final class RegistryJson {
     /** Avro is the default, so its schemas have no {@code schemaType}. */
     static ObjectNode schema(Schema schema, UUID guid) {
         ObjectNode json = object().put("guid", guid.toString()).putPOJO("references", schema.references());
+        if (schema.type() != SchemaType.AVRO) {
+            json.put("schemaType", schema.type().name());
+        }
         if (schema.metadata() != null) {
             json.putRawValue("metadata", new RawValue(schema.metadata()));
         }

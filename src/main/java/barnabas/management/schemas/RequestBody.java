@@ -82,12 +82,9 @@ record RequestBody(JsonNode json) {
     }
 
     private SchemaType type() {
-        String name = json.path("schemaType").asText("");
-        if (isEmpty(json.path("schemaType")) || name.equalsIgnoreCase(SchemaType.AVRO.name())) {
-            return SchemaType.AVRO;
-        }
-        throw SchemaError.INVALID_SCHEMA.because(
-                "This registry has no schemas of the type " + json.get("schemaType") + ", only AVRO.");
+        return isEmpty(json.path("schemaType"))
+                ? SchemaType.AVRO
+                : choice("schemaType", SchemaType.values(), SchemaError.INVALID_SCHEMA);
     }
 
     private List<SchemaReference> references() {

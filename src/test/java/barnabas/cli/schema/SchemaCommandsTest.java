@@ -11,6 +11,7 @@ import barnabas.cli.CommandRun;
 import barnabas.management.schemas.RegistryBroker;
 import barnabas.management.schemas.RegistryHttp;
 import barnabas.testkit.process.FreePorts;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,6 +61,19 @@ class SchemaCommandsTest {
                 .containsPattern("SUBJECT +VERSION +ID +TYPE\nshown-value +1 +\\d+ +AVRO\nshown/address ");
         assertThat(run(source, "show shown-value").succeeded()).isEqualToIgnoringWhitespace(Files.readString(person));
         assertThat(run(source, "show shown-value 2").err()).contains("There is no version 2 of 'shown-value'");
+    }
+
+    @Test
+    void aJsonSchemaIsKnownByTheNameOfItsFileAndIsReadWithItsType() throws IOException {
+        run(source, "register json-value " + file("order.json", "{\"type\": \"object\"}"))
+                .succeeded();
+        JsonNode id = source.get("/subjects/json-value/versions/1").ok().path("id");
+
+        assertThat(source.get("/schemas/ids/" + id).ok().path("schemaType").asText())
+                .isEqualTo("JSON");
+        assertThat(run(source, "check json-value --type avro " + file("avro.json", order(1)))
+                        .out())
+                .contains("has the type JSON");
     }
 
     @Test

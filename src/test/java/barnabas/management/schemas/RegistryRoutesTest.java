@@ -254,7 +254,7 @@ class RegistryRoutesTest {
             POST | /subjects/bad/versions       |                                                     | 400
             POST | /subjects/bad/versions       | {"schema":{"type":"int"}}                           | 42201
             POST | /subjects/bad/versions       | {"schema":"{}"}                                     | 42201
-            POST | /subjects/bad/versions       | {"schema":"{}","schemaType":"JSON"}                 | 42201
+            POST | /subjects/bad/versions       | {"schema":"{}","schemaType":"XML"}                  | 42201
             POST | /subjects/bad/versions       | {"schema":"[]","references":[{"name":"A"}]}         | 42201
             POST | /subjects/bad/versions       | {"schema":"[]","id":77}                             | 42205
             POST | /subjects/bad/versions       | {"schema":"[]","ruleSet":{"domainRules":[{"a":1}]}} | 42210

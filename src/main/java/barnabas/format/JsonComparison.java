@@ -1,0 +1,192 @@
+package barnabas.format;
+
+import barnabas.schema.SchemaError;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a reader's JSON Schema accepts every document of a writer's (rule R16). This class follows references
+ * and combinations, and {@link JsonConstraints} compares what is left. If that cannot be shown, the answer is no.
+ */
+final class JsonComparison {
+    private static final int STEPS_MAX = 100_000;
+
+    /** A level of nesting takes a few calls, for its reference and its combinations. */
+    private static final int DEPTH_MAX = 3 * JsonText.NESTING_MAX;
+
+    private static final List<String> COMBINATIONS = List.of("$ref", "allOf", "anyOf", "oneOf");
+
+    /**
+     * Some of a writer's documents.
+     *
+     * @param schemas they fit all of these, whose combinations are left to the other components
+     * @param choices they fit at least one schema of each of these arrays
+     */
+    private record Written(List<JsonNode> schemas, List<JsonNode> choices) {
+        static final Written ALL = new Written(List.of(), List.of());
+    }
+
+    private final JsonDocuments readers;
+    private final JsonDocuments writers;
+
+    /** For each reader's schema, the writer's schemas that it is being compared with further up. */
+    private final Map<JsonNode, Set<JsonNode>> underWay = new IdentityHashMap<>();
+
+    private final JsonComparison outermost;
+    private @Nullable JsonComparison reversed;
+    private int steps;
+    private int depth;
+
+    JsonComparison(JsonDocuments readers, JsonDocuments writers) {
+        this.readers = readers;
+        this.writers = writers;
+        this.outermost = this;
+    }
+
+    private JsonComparison(JsonComparison opposite) {
+        this.readers = opposite.writers;
+        this.writers = opposite.readers;
+        this.outermost = opposite;
+        this.reversed = opposite;
+    }
+
+    Optional<String> firstCause() {
+        return whyNot(readers.root(), writers.root(), "");
+    }
+
+    /** The comparison in which reader and writer have changed places. */
+    JsonComparison reversed() {
+        if (reversed == null) {
+            reversed = new JsonComparison(this);
+        }
+        return reversed;
+    }
+
+    /**
+     * Empty if the reader accepts all that the writer allows. A missing schema allows everything.
+     *
+     * @param path the place in a document, such as {@code address.lines[]}
+     */
+    Optional<String> whyNot(JsonNode reader, JsonNode writer, String path) {
+        Set<JsonNode> compared =
+                underWay.computeIfAbsent(reader, first -> Collections.newSetFromMap(new IdentityHashMap<>()));
+        if (!compared.add(writer)) {
+            return Optional.empty(); // A recursion adds no difference of its own.
+        }
+        Optional<String> cause = whyNot(reader, and(Written.ALL, writer), path);
+        compared.remove(writer);
+        return cause;
+    }
+
+    /** Counts work, and throws at the limit. */
+    void step(int count) {
+        outermost.steps += count;
+        if (outermost.steps > STEPS_MAX || outermost.depth > DEPTH_MAX) {
+            throw SchemaError.TOO_LARGE.because(
+                    "Comparing the schemas takes more than " + STEPS_MAX + " steps, or they are nested more" + " than "
+                            + JsonText.NESTING_MAX + " deep, perhaps because a schema consists only of itself.");
+        }
+    }
+
+    private Written and(Written written, JsonNode further) {
+        List<JsonNode> schemas = new ArrayList<>(written.schemas());
+        List<JsonNode> choices = new ArrayList<>(written.choices());
+        Deque<JsonNode> open = new ArrayDeque<>(List.of(further));
+        while (!open.isEmpty()) {
+            step(1);
+            JsonNode schema = open.remove();
+            schemas.add(schema);
+            if (schema.has("$ref")) {
+                open.add(writers.targetOf(schema));
+            }
+            schema.path("allOf").forEach(open::add);
+            Stream.of("anyOf", "oneOf").filter(schema::has).map(schema::get).forEach(choices::add);
+        }
+        return new Written(schemas, choices);
+    }
+
+    private Optional<String> whyNot(JsonNode reader, Written written, String path) {
+        outermost.depth++;
+        step(1);
+        Optional<String> cause = written.choices().isEmpty()
+                ? whyNotWithoutChoices(reader, written, path)
+                : whyNotEachChoice(reader, written, path);
+        outermost.depth--;
+        return cause;
+    }
+
+    private Optional<String> whyNotEachChoice(JsonNode reader, Written written, String path) {
+        Written rest = new Written(
+                written.schemas(),
+                written.choices().subList(1, written.choices().size()));
+        return first(written.choices().get(0), branch -> whyNot(reader, and(rest, branch), path));
+    }
+
+    /** The documents of each type are compared by themselves, because different branches of the reader may accept them. */
+    private Optional<String> whyNotWithoutChoices(JsonNode reader, Written written, String path) {
+        step(stepsToRead(written));
+        return first(JsonConstraints.typesOf(written.schemas()), type -> whyNotOfType(reader, written, type, path));
+    }
+
+    private static int stepsToRead(Written written) {
+        return written.schemas().stream()
+                .mapToInt(schema -> 1 + JsonConstraints.stepsToRead(schema))
+                .sum();
+    }
+
+    private Optional<String> whyNotOfType(JsonNode reader, Written written, String type, String path) {
+        outermost.depth++;
+        step(stepsToRead(written));
+        Optional<String> cause = new JsonConstraints(this, reader, written.schemas(), path).whyNot(type);
+        if (cause.isEmpty() && COMBINATIONS.stream().anyMatch(reader::has)) {
+            Function<JsonNode, Optional<String>> whyNotPart = part -> whyNotOfType(part, written, type, path);
+            cause = (reader.has("$ref") ? whyNotPart.apply(readers.targetOf(reader)) : Optional.<String>empty())
+                    .or(() -> first(reader.path("allOf"), whyNotPart))
+                    .or(() -> whyNoBranch(reader.path("anyOf"), whyNotPart, type, path))
+                    .or(() -> whyNoBranch(reader.path("oneOf"), whyNotPart, type, path));
+        }
+        outermost.depth--;
+        return cause;
+    }
+
+    /** Like other registries, this does not check that only one branch of {@code oneOf} accepts a document. */
+    private static Optional<String> whyNoBranch(
+            JsonNode branches, Function<JsonNode, Optional<String>> whyNotBranch, String type, String path) {
+        if (branches.isMissingNode()) {
+            return Optional.empty();
+        }
+        String wrongType = JsonConstraints.wrongType(path, type);
+        String cause = wrongType;
+        for (JsonNode branch : branches) {
+            Optional<String> ofBranch = whyNotBranch.apply(branch);
+            if (ofBranch.isEmpty()) {
+                return ofBranch;
+            }
+            // A branch with the right type says more.
+            cause = cause.equals(wrongType) ? ofBranch.get() : cause;
+        }
+        return Optional.of(cause);
+    }
+
+    /** The first cause that one of the items has. */
+    static <T> Optional<String> first(Iterable<T> items, Function<T, Optional<String>> whyNot) {
+        for (T item : items) {
+            Optional<String> cause = whyNot.apply(item);
+            if (cause.isPresent()) {
+                return cause;
+            }
+        }
+        return Optional.empty();
+    }
+}

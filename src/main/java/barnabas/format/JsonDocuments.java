@@ -1,0 +1,146 @@
+package barnabas.format;
+
+import barnabas.schema.Analysis;
+import barnabas.schema.SchemaError;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A JSON Schema with the documents that it refers to. A {@code $ref} resolves among these, and is never fetched (rule R15). */
+final class JsonDocuments {
+    private static final int SCHEMAS_MAX = 100_000;
+
+    /** Each schema with a {@code $ref} keeps an address that begins with its base. */
+    private static final int ADDRESS_CHARS_MAX = 1000;
+
+    private final JsonNode root;
+    private final List<Analysis.Dependency> dependencies;
+    private final List<JsonNode> ownSchemas = new ArrayList<>();
+
+    /** The documents by their names, and schemas by their {@code $id} and their anchors. */
+    private final Map<String, JsonNode> byAddress = new HashMap<>();
+
+    /** For each schema with a {@code $ref}, the address against which that is resolved. */
+    private final Map<JsonNode, String> bases = new IdentityHashMap<>();
+
+    private int schemaCount;
+
+    private JsonDocuments(JsonNode root, List<Analysis.Dependency> dependencies) {
+        this.root = root;
+        this.dependencies = dependencies;
+    }
+
+    static JsonDocuments of(String text, List<Analysis.Dependency> dependencies) {
+        JsonText.requireFewTokens(
+                Stream.concat(Stream.of(text), dependencies.stream().map(each -> each.schema()
+                                .text()))
+                        .toList());
+        JsonDocuments documents = new JsonDocuments(JsonText.parse(text), dependencies);
+        documents.byAddress.put("", documents.root);
+        documents.index(documents.root, "", true);
+        for (Analysis.Dependency dependency : dependencies) {
+            JsonNode document = JsonText.parse(dependency.schema().text());
+            documents.byAddress.putIfAbsent(dependency.name(), document);
+            documents.index(document, dependency.name(), false);
+        }
+        return documents;
+    }
+
+    JsonDocuments withRoot(String text) {
+        return of(text, dependencies);
+    }
+
+    private void index(JsonNode schema, String outerBase, boolean isOwn) {
+        if (++schemaCount > SCHEMAS_MAX) {
+            throw SchemaError.TOO_LARGE.because("The schema has more than " + SCHEMAS_MAX + " subschemas.");
+        }
+        String base = outerBase;
+        JsonNode id = schema.has("$id") ? schema.get("$id") : schema.path("id");
+        if (id.isTextual()) {
+            String address = resolve(outerBase, id.textValue());
+            byAddress.putIfAbsent(address.endsWith("#") ? documentOf(address) : address, schema);
+            base = documentOf(address);
+        }
+        if (schema.path("$anchor").isTextual()) {
+            byAddress.putIfAbsent(resolve(base, "#" + schema.get("$anchor").textValue()), schema);
+        }
+        if (schema.has("$ref")) {
+            bases.put(schema, base);
+        }
+        if (isOwn) {
+            ownSchemas.add(schema);
+        }
+        for (JsonNode inner : JsonKeywords.subschemas(schema)) {
+            index(inner, base, isOwn);
+        }
+    }
+
+    /** What a schema's {@code $ref} names. A reference may have its name as it is written, or as it resolves. */
+    JsonNode targetOf(JsonNode schema) {
+        String written = schema.path("$ref").asText();
+        JsonNode target = at(resolve(bases.getOrDefault(schema, ""), written));
+        target = target.isMissingNode() && !written.startsWith("#") ? at(written) : target;
+        if (!JsonKeywords.isSchema(target)) {
+            throw SchemaError.INVALID_SCHEMA.because(
+                    "The $ref '" + written + "' names no schema in this one or in its references. Nothing is fetched.");
+        }
+        return target;
+    }
+
+    private JsonNode at(String address) {
+        String document = documentOf(address);
+        String fragment = address.substring(Math.min(address.length(), document.length() + 1));
+        if (!fragment.isEmpty() && !fragment.startsWith("/")) {
+            return byAddress.getOrDefault(address, MissingNode.getInstance());
+        }
+        JsonNode whole = byAddress.getOrDefault(document, MissingNode.getInstance());
+        try {
+            return whole.at(URLDecoder.decode(fragment.replace("+", "%2B"), StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException notEncoded) {
+            return whole.at(fragment);
+        }
+    }
+
+    private static String documentOf(String address) {
+        return address.contains("#") ? address.substring(0, address.indexOf('#')) : address;
+    }
+
+    private static String resolve(String base, String reference) {
+        if (base.length() + reference.length() > ADDRESS_CHARS_MAX) {
+            throw SchemaError.TOO_LARGE.because(
+                    "An $id or a $ref has more than " + ADDRESS_CHARS_MAX + " characters with its base.");
+        }
+        if (reference.startsWith("#")) {
+            return base + reference;
+        }
+        try {
+            return base.isEmpty()
+                    ? reference
+                    : new URI(base).resolve(new URI(reference)).toString();
+        } catch (URISyntaxException noAddress) {
+            return reference;
+        }
+    }
+
+    JsonNode root() {
+        return root;
+    }
+
+    /** The root and its subschemas, without those of the dependencies. */
+    List<JsonNode> ownSchemas() {
+        return ownSchemas;
+    }
+
+    int schemaCount() {
+        return schemaCount;
+    }
+}

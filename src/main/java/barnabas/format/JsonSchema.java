@@ -1,0 +1,47 @@
+package barnabas.format;
+
+import barnabas.schema.Analysis;
+import java.util.stream.Stream;
+
+/** A parsed JSON Schema, of any draft from 4 to 2020-12. */
+final class JsonSchema implements ParsedSchema {
+    private final JsonDocuments documents;
+
+    private JsonSchema(JsonDocuments documents) {
+        this.documents = documents;
+    }
+
+    static JsonSchema parse(Analysis.Resolved resolved) {
+        return new JsonSchema(JsonDocuments.of(resolved.schema().text(), resolved.dependencies()));
+    }
+
+    @Override
+    public void requireValid() {
+        documents.ownSchemas().forEach(schema -> {
+            JsonKeywords.requireValid(schema);
+            if (schema.path("$ref").isTextual()) {
+                documents.targetOf(schema);
+            }
+        });
+    }
+
+    @Override
+    public String canonicalText() {
+        return documents.root().toString();
+    }
+
+    @Override
+    public JsonSchema inNormalForm() {
+        return new JsonSchema(documents.withRoot(JsonText.sorted(documents.root())));
+    }
+
+    @Override
+    public long weight() {
+        return documents.schemaCount();
+    }
+
+    @Override
+    public Stream<String> whyCannotRead(ParsedSchema writer) {
+        return new JsonComparison(documents, ((JsonSchema) writer).documents).firstCause().stream();
+    }
+}
