@@ -137,7 +137,8 @@ record JsonChildren(JsonConstraints outer, JsonNode writer) {
             throw SchemaError.TOO_LARGE.because(
                     "The pattern '" + pattern + "' is too large to compare schemas with it.");
         }
-        outer.comparison().step(1 + (int) Math.min(size, PATTERN_SIZE_MAX) * (1 + name.length() / 100) / 100);
+        int instructions = (int) Math.min(size, PATTERN_SIZE_MAX);
+        outer.comparison().step(1 + instructions * (1 + name.length() / 100) / 100);
         try {
             return com.google.re2j.Pattern.compile(pattern).matcher(name).find();
         } catch (com.google.re2j.PatternSyntaxException unknownToRe2) {

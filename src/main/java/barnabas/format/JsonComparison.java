@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -41,7 +40,7 @@ final class JsonComparison {
     private final JsonDocuments writers;
 
     /** For each reader's schema, the writer's schemas that it is being compared with further up. */
-    private final Map<JsonNode, Set<JsonNode>> underWay = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, Set<JsonNode>> underWay = new IdentityHashMap<>();
 
     private final JsonComparison outermost;
     private @Nullable JsonComparison reversed;

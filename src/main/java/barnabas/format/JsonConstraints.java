@@ -245,7 +245,8 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
     private boolean isEqual(String keyword, JsonNode writer) {
         JsonNode read = reader.path(keyword);
         JsonNode wrote = writer.path(keyword);
-        return !JsonKeywords.hasSchemas(keyword) || read.isMissingNode() || wrote.isMissingNode()
+        boolean areSchemas = JsonKeywords.hasSchemas(keyword) && !read.isMissingNode() && !wrote.isMissingNode();
+        return !areSchemas
                 ? read.equals(wrote)
                 : comparison.whyNot(read, wrote, path).isEmpty()
                         && comparison.reversed().whyNot(wrote, read, path).isEmpty();

@@ -30,7 +30,7 @@ final class JsonDocuments {
     private final Map<String, JsonNode> byAddress = new HashMap<>();
 
     /** For each schema with a {@code $ref}, the address against which that is resolved. */
-    private final Map<JsonNode, String> bases = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, String> bases = new IdentityHashMap<>();
 
     private int schemaCount;
 
