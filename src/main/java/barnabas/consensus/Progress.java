@@ -136,7 +136,9 @@ final class Progress {
             readingBatches = false;
             next = match;
         }
-        awaitsReply = !inflight.isEmpty();
+        // A follower can match a probe before it has flushed that far, and its later acknowledgement can be lost.
+        boolean owesAcknowledgement = mode == Mode.STREAMING && match < next;
+        awaitsReply = !inflight.isEmpty() || owesAcknowledgement;
     }
 
     /**

@@ -48,6 +48,16 @@ class ResendTest {
     }
 
     @Test
+    void aFollowerThatMatchesBeforeItHasFlushedIsAskedAgainIfItsAcknowledgementIsLost() {
+        Bench bench = leaderWithMajority();
+
+        bench.receive(
+                new Message.AppendReply(THREE, Bench.ONE, 2, 10, true, 5, new Position(1, 10), true, 10, Starts.ZERO));
+
+        assertThat(appendTimesWithin(bench, 4000)).containsExactly(4000L);
+    }
+
+    @Test
     void aReplicaThatOpensLaterThanItsLeaderReportsTheEndOfItsLogOnce() {
         Bench bench = Bench.open(Bench.ALL, LogIntegrity.SOUND, 0, 1);
         bench.links.alive.add(TWO.broker());
