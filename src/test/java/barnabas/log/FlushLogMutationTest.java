@@ -63,6 +63,16 @@ class FlushLogMutationTest {
         }
     }
 
+    /** Part of every build, so that a renaming does not go unnoticed until the mutations run. */
+    @Tag("quick")
+    @ParameterizedTest
+    @EnumSource(Flaw.class)
+    void theFlawStillFitsTheSource(Flaw flaw) throws Exception {
+        assertThat(Mutant.changedSource(
+                        Class.forName("barnabas.log." + flaw.type), flaw.method, flaw.text, flaw.replacement))
+                .contains(flaw.replacement);
+    }
+
     @ParameterizedTest
     @EnumSource(Flaw.class)
     void theSimulationDetectsABrokenRule(Flaw flaw, @TempDir Path scratch) throws Exception {

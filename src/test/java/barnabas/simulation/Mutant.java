@@ -43,6 +43,20 @@ public final class Mutant extends ClassLoader {
      */
     public static Mutant of(Class<?> type, String method, String text, String replacement, Path scratch)
             throws IOException {
+        Path changed = scratch.resolve(type.getSimpleName() + ".java");
+        Files.writeString(changed, changedSource(type, method, text, replacement));
+        ByteArrayOutputStream complaints = new ByteArrayOutputStream();
+        String[] arguments = {
+            "-proc:none", "-XDstringConcat=inline", "-cp", classPath(type), "-d", scratch.toString(), changed.toString()
+        };
+        int status = ToolProvider.getSystemJavaCompiler().run(null, null, complaints, arguments);
+        assertThat(status).as(complaints.toString(UTF_8)).isZero();
+        return new Mutant(scratch);
+    }
+
+    /** Fails if the method or the text is not in the source, as after a renaming. The check needs no compiler. */
+    public static String changedSource(Class<?> type, String method, String text, String replacement)
+            throws IOException {
         String name = type.getSimpleName() + ".java";
         String source = Files.readString(SOURCES.resolve(type.getName().replace('.', '/') + ".java"));
         assertThat(source).as(name).containsOnlyOnce(method);
@@ -51,15 +65,7 @@ public final class Mutant extends ClassLoader {
                 .as("the mutation no longer fits " + name)
                 .containsOnlyOnce(text);
         int at = source.indexOf(text, begin);
-        Path changed = scratch.resolve(name);
-        Files.writeString(changed, source.substring(0, at) + replacement + source.substring(at + text.length()));
-        ByteArrayOutputStream complaints = new ByteArrayOutputStream();
-        String[] arguments = {
-            "-proc:none", "-XDstringConcat=inline", "-cp", classPath(type), "-d", scratch.toString(), changed.toString()
-        };
-        int status = ToolProvider.getSystemJavaCompiler().run(null, null, complaints, arguments);
-        assertThat(status).as(complaints.toString(UTF_8)).isZero();
-        return new Mutant(scratch);
+        return source.substring(0, at) + replacement + source.substring(at + text.length());
     }
 
     /**

@@ -26,7 +26,7 @@ class BalanceMutationTest {
                 "EvenOut", "boolean mayMoveReplica(", "!loads.racks.weakens(", "true | loads.racks.weakens("),
         W4_IGNORES_REPLICAS_OUT_OF_SYNC("PartitionLoad", "String obstacle(", "count < replicas.size()", "false"),
         W4_FILLS_THE_DESTINATION("BrokerLoad", "hasRoomFor(long bytes)", "diskLimit - DISK_MARGIN", "diskLimit"),
-        W5_LEAVES_TWO_VOTES_IN_A_RACK("RackRepair", "void plan(", "isCrowded(loads.voters)", "false"),
+        W5_LEAVES_TWO_VOTES_IN_A_RACK("RackRepair", "void plan(", "hasTooManyInOneRack(loads.voters)", "false"),
         W5_REPAIRS_UNKNOWN_RACKS("RackRepair", "void plan(", "racks.arePartlyKnown(usable)", "false"),
         W5_IGNORES_THE_BAND("Band", "boolean separates(", "> width", "> 0"),
         W6_CARRIES_MORE_THAN_HALF("EvenOut", "boolean improves(", "return carriesHalfAtMost", "return true"),
@@ -49,6 +49,15 @@ class BalanceMutationTest {
             this.text = text;
             this.replacement = replacement;
         }
+    }
+
+    /** Part of every build, so that a renaming does not go unnoticed until the mutations run. */
+    @Tag("quick")
+    @ParameterizedTest
+    @EnumSource(Flaw.class)
+    void theFlawStillFitsTheSource(Flaw flaw) throws Exception {
+        assertThat(Mutant.changedSource(Class.forName(flaw.type), flaw.method, flaw.text, flaw.replacement))
+                .contains(flaw.replacement);
     }
 
     @ParameterizedTest

@@ -70,6 +70,15 @@ class QueueMutationTest {
         }
     }
 
+    /** Part of every build, so that a renaming does not go unnoticed until the mutations run. */
+    @Tag("quick")
+    @ParameterizedTest
+    @EnumSource(Flaw.class)
+    void theFlawStillFitsTheSource(Flaw flaw) throws Exception {
+        assertThat(Mutant.changedSource(Class.forName(flaw.type), flaw.method, flaw.text, flaw.replacement))
+                .contains(flaw.replacement);
+    }
+
     @ParameterizedTest
     @EnumSource(Flaw.class)
     void theSimulationDetectsABrokenRule(Flaw flaw, @TempDir Path scratch) throws Exception {
