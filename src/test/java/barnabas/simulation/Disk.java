@@ -148,6 +148,7 @@ final class Disk {
     /** The machine loses its power. Some unflushed batches may be lost. */
     void powerCut(World world, boolean acksWhenFlushed) {
         killed(world);
+        List<Entry> before = cached;
         if (world.chance(0.5)) {
             cached = new ArrayList<>(durable);
         } else {
@@ -158,6 +159,7 @@ final class Disk {
             cachedState = durableState;
         }
         durableState = cachedState;
+        beginAtStartIfBehind(before);
         if (!acksWhenFlushed && integrity == LogIntegrity.SOUND) {
             integrity = LogIntegrity.MAY_HAVE_LOST;
         }
@@ -168,9 +170,35 @@ final class Disk {
         int keep = world.index(cached.size() + 1);
         long start = Math.max(base.endOffset(), cachedState.starts().localStart());
         keep = Math.max(keep, Math.min(indexOf(start), cached.size()));
+        List<Entry> before = cached;
         cached = new ArrayList<>(cached.subList(0, keep));
+        beginAtStartIfBehind(before);
         commitPoint = 0;
         integrity = LogIntegrity.DAMAGED;
+    }
+
+    /**
+     * Like {@code LogRecovery}: a log that ends below its start continues empty from there. The file {@code log-start}
+     * has the epoch and the membership at the start.
+     *
+     * @param before the batches before the loss
+     */
+    private void beginAtStartIfBehind(List<Entry> before) {
+        Starts starts = cachedState.starts().max(startsOfReset);
+        if (starts.localStart() <= end()) {
+            return;
+        }
+        int epoch = base.epoch();
+        Membership membership = first;
+        for (Entry entry : before) {
+            if (entry.batch().baseOffset() < starts.localStart()) {
+                epoch = entry.batch().epoch();
+                if (entry.batch().control() instanceof Control.Voters voters) {
+                    membership = voters.membership();
+                }
+            }
+        }
+        reset(new Position(epoch, starts.localStart()), membership, starts.explicitLogStart());
     }
 
     boolean sound() {
@@ -189,9 +217,6 @@ final class Disk {
             durableState = cachedState;
         }
         long start = Math.max(base.endOffset(), cachedState.starts().localStart());
-        if (start > end()) {
-            start = base.endOffset();
-        }
         Position startAt = base;
         TreeMap<Long, Integer> epochs = new TreeMap<>();
         TreeMap<Long, Membership> memberships = new TreeMap<>();
