@@ -85,4 +85,9 @@ final class AvroSchema implements ParsedSchema {
     public Stream<String> whyCannotRead(ParsedSchema writer) {
         return new AvroIncompatibilities(root).with(((AvroSchema) writer).root);
     }
+
+    @Override
+    public RecordCodec codec() {
+        return new AvroCodec(root);
+    }
 }

@@ -1,6 +1,5 @@
 package barnabas.format;
 
-import barnabas.schema.SchemaError;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import java.util.ArrayList;
@@ -8,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,11 +18,6 @@ import java.util.stream.Stream;
  */
 record JsonChildren(JsonConstraints outer, JsonNode writer) {
     private static final List<String> DEPENDENCIES = List.of("dependencies", "dependentRequired", "dependentSchemas");
-
-    /** RE2 needs memory for each repetition of a pattern, and nested counts multiply. */
-    private static final int PATTERN_SIZE_MAX = 10_000;
-
-    private static final Pattern COUNT = Pattern.compile("(\\d{1,9}),?}");
 
     private static final int SHOWN_NAME_CHARS_MAX = 100;
 
@@ -129,23 +122,8 @@ record JsonChildren(JsonConstraints outer, JsonNode writer) {
     }
 
     private boolean matches(String pattern, String name) {
-        double size = COUNT.matcher(pattern)
-                .results()
-                .mapToDouble(count -> Math.max(1, Integer.parseInt(count.group(1))))
-                .reduce(pattern.length(), (product, count) -> product * count);
-        if (size > PATTERN_SIZE_MAX && (pattern.contains("(") || pattern.length() > PATTERN_SIZE_MAX / 10)) {
-            throw SchemaError.TOO_LARGE.because(
-                    "The pattern '" + pattern + "' is too large to compare schemas with it.");
-        }
-        int instructions = (int) Math.min(size, PATTERN_SIZE_MAX);
-        outer.comparison().step(1 + instructions * (1 + name.length() / 100) / 100);
-        try {
-            return com.google.re2j.Pattern.compile(pattern).matcher(name).find();
-        } catch (com.google.re2j.PatternSyntaxException unknownToRe2) {
-            throw SchemaError.INVALID_SCHEMA.because(
-                    "The pattern '" + pattern + "' cannot be compared, because RE2 does not know its syntax: "
-                            + unknownToRe2.getDescription() + ".");
-        }
+        outer.comparison().step(1 + JsonPatterns.instructions(pattern) * (1 + name.length() / 100) / 100);
+        return JsonPatterns.compile(pattern).matcher(name).find();
     }
 
     /** The properties that neither schema names. Different patterns may match the same names. */

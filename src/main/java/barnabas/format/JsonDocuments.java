@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A JSON Schema with the documents that it refers to. A {@code $ref} resolves among these, and is never fetched (rule R15). */
@@ -133,6 +134,15 @@ final class JsonDocuments {
 
     JsonNode root() {
         return root;
+    }
+
+    /** The schema with this {@code $id}. */
+    Optional<JsonNode> documentAt(String address) {
+        return Optional.ofNullable(byAddress.get(address));
+    }
+
+    List<Analysis.Dependency> dependencies() {
+        return dependencies;
     }
 
     /** The root and its subschemas, without those of the dependencies. */

@@ -44,4 +44,9 @@ final class JsonSchema implements ParsedSchema {
     public Stream<String> whyCannotRead(ParsedSchema writer) {
         return new JsonComparison(documents, ((JsonSchema) writer).documents).firstCause().stream();
     }
+
+    @Override
+    public RecordCodec codec() {
+        return new JsonCodec(documents);
+    }
 }

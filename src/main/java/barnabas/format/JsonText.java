@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -14,6 +15,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Reads JSON that a user has sent, within the limits of rule R17. */
@@ -54,6 +57,21 @@ public final class JsonText {
         } catch (JsonProcessingException invalid) {
             throw SchemaError.INVALID_SCHEMA.because("The schema is not JSON: " + describe(invalid));
         }
+    }
+
+    /** The JSON of a record that is to be encoded. A repeated key would lose one of its values. */
+    static JsonNode parseRecord(byte[] json) throws IOException {
+        JsonNode tree = MAPPER.reader()
+                .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .readTree(StandardCharsets.UTF_8
+                        .newDecoder()
+                        .decode(ByteBuffer.wrap(json))
+                        .toString()
+                        .replaceFirst("^\uFEFF", ""));
+        if (tree.isMissingNode()) {
+            throw new UnfitRecordException("it is empty, and has to be JSON");
+        }
+        return tree;
     }
 
     /** Throws if texts that are held at the same time have more tokens than one may have. */

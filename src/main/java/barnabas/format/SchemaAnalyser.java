@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Carries out an {@link Analysis}. That can keep a processor busy for seconds. */
 public final class SchemaAnalyser {
     /** More would not help a reader. */
-    private static final int INCOMPATIBILITIES_MAX = 10;
+    static final int INCOMPATIBILITIES_MAX = 10;
 
     /** For all versions of a transitive check together. They take some seconds, in which no other schema is analysed. */
     private static final long STEPS_MAX = 3_000_000;
@@ -36,9 +36,9 @@ public final class SchemaAnalyser {
             parsed = parsed.inNormalForm();
         }
         Schema canonical = sent.withText(parsed.canonicalText());
-        Schema stored = analysis.form() == Analysis.Form.AS_SENT ? sent : canonical;
+        Schema stored = parsed.toStore(sent, analysis.form());
         SchemaLimits.requireStorable(stored);
-        Digests digests = new Digests(canonical.digest(), normalDigest(canonical));
+        Digests digests = new Digests(canonical.digest(), normalDigest(sent, parsed));
         Analysis.Comparison comparison = analysis.comparison();
         if (comparison == null || comparison.accepted().contains(digests.canonical())) {
             return new Analysis.Result(stored, digests, List.of());
@@ -47,10 +47,9 @@ public final class SchemaAnalyser {
         return new Analysis.Result(stored, digests, incompatibilities(sent.type(), parsed, comparison));
     }
 
-    private static String normalDigest(Schema canonical) {
-        return canonical
-                .withText(JsonText.sorted(JsonText.parse(canonical.text())))
-                .withReferences(canonical.references().stream()
+    private static String normalDigest(Schema sent, ParsedSchema parsed) {
+        return sent.withText(parsed.normalText())
+                .withReferences(sent.references().stream()
                         .sorted(Comparator.comparing(SchemaReference::name))
                         .toList())
                 .digest();

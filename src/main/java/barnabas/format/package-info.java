@@ -1,5 +1,5 @@
 /**
- * Parses and compares the texts of schemas. Only this package imports the libraries of the formats, and a broker loads
+ * Parses and compares the texts of schemas, and converts their records to and from JSON. Only this package imports the libraries of the formats, and a broker loads
  * them at its first schema.
  */
 @NullMarked

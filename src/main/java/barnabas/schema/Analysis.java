@@ -36,7 +36,14 @@ public record Analysis(Resolved schema, Form form, @Nullable Comparison comparis
     }
 
     /** A schema with all that it refers to, also indirectly. Each dependency comes after those that it refers to. */
-    public record Resolved(Schema schema, List<Dependency> dependencies) {}
+    public record Resolved(Schema schema, List<Dependency> dependencies) {
+        public long bytes() {
+            return schema.bytes()
+                    + dependencies.stream()
+                            .mapToLong(dependency -> dependency.schema().bytes())
+                            .sum();
+        }
+    }
 
     /** A schema, and the name by which another one refers to it. */
     public record Dependency(String name, Schema schema) {}

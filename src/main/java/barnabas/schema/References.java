@@ -1,10 +1,5 @@
 package barnabas.schema;
 
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-
 /** Finds the schemas that a schema refers to, within the limits of rule R17. Nothing else is fetched (rule R15). */
 record References(SchemaState state) {
     /** The same schema, with a number in each reference to the latest version. Throws if a version is not visible. */
@@ -26,10 +21,7 @@ record References(SchemaState state) {
     /** A schema of a request, with all that it refers to. */
     Analysis.Resolved resolve(Schema schema) {
         Analysis.Resolved resolved = resolveStored(schema);
-        long bytes = schema.bytes()
-                + resolved.dependencies().stream()
-                        .mapToLong(dependency -> dependency.schema().bytes())
-                        .sum();
+        long bytes = resolved.bytes();
         if (bytes > SchemaLimits.REFERENCED_BYTES_MAX) {
             throw SchemaError.TOO_LARGE.because("With all that it refers to, the schema has " + bytes
                     + " bytes, and the limit is " + SchemaLimits.REFERENCED_BYTES_MAX + ".");
@@ -39,27 +31,8 @@ record References(SchemaState state) {
 
     /** The same without reading any text, because a check can need thousands of stored schemas. */
     Analysis.Resolved resolveStored(Schema schema) {
-        List<Analysis.Dependency> dependencies = new ArrayList<>();
-        collect(schema, new HashSet<>(), dependencies);
-        return new Analysis.Resolved(schema, dependencies);
-    }
-
-    private void collect(Schema schema, Set<SchemaReference> seen, List<Analysis.Dependency> dependencies) {
-        for (SchemaReference reference : schema.references()) {
-            int id = target(reference, Visibility.ALL).id();
-            if (seen.add(reference)) {
-                if (seen.size() > SchemaLimits.REFERENCED_SCHEMAS_MAX) {
-                    throw SchemaError.TOO_LARGE.because("The schema refers to more than "
-                            + SchemaLimits.REFERENCED_SCHEMAS_MAX + " others, directly or indirectly.");
-                }
-                Schema dependency = state.requireSchema(id).schema();
-                if (dependency.type() != schema.type()) {
-                    throw SchemaError.INVALID_SCHEMA.because("The reference '" + reference.name()
-                            + "' names a schema of the type " + dependency.type() + ", and not " + schema.type() + ".");
-                }
-                collect(dependency, seen, dependencies);
-                dependencies.add(new Analysis.Dependency(reference.name(), dependency));
-            }
-        }
+        return Dependencies.resolve(schema, reference -> state.requireSchema(
+                        target(reference, Visibility.ALL).id())
+                .schema());
     }
 }

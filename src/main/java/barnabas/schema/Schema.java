@@ -16,8 +16,15 @@ import org.jspecify.annotations.Nullable;
  * The content of a schema. Two schemas are the same if all of it is equal (rule R11).
  *
  * @param metadata a JSON object with sorted keys, which the registry only stores; null if there is none
+ * @param descriptor the second form of a stored Protobuf schema, in Base64 (rule R14). Null in a request, whose text can have
+ *     either form, and for the other types. It does not count in comparisons
  */
-public record Schema(SchemaType type, String text, List<SchemaReference> references, @Nullable String metadata) {
+public record Schema(
+        SchemaType type,
+        String text,
+        List<SchemaReference> references,
+        @Nullable String metadata,
+        @Nullable String descriptor) {
     /** What a reference takes besides its names, in memory and in a message. */
     private static final int REFERENCE_BYTES = 64;
 
@@ -27,17 +34,26 @@ public record Schema(SchemaType type, String text, List<SchemaReference> referen
         references = List.copyOf(references);
     }
 
+    public Schema(SchemaType type, String text, List<SchemaReference> references, @Nullable String metadata) {
+        this(type, text, references, metadata, null);
+    }
+
+    public Schema withForms(String otherText, String otherDescriptor) {
+        return new Schema(type, otherText, references, metadata, otherDescriptor);
+    }
+
     public Schema withText(String other) {
         return new Schema(type, other, references, metadata);
     }
 
     public Schema withReferences(List<SchemaReference> others) {
-        return new Schema(type, text, others, metadata);
+        return new Schema(type, text, others, metadata, descriptor);
     }
 
     /** The size that counts towards the limits (rule R17). */
     public long bytes() {
         long bytes = Utils.utf8Length(text) + (metadata == null ? 0L : Utils.utf8Length(metadata));
+        bytes += descriptor == null ? 0 : descriptor.length();
         for (SchemaReference reference : references) {
             bytes += REFERENCE_BYTES + Utils.utf8Length(reference.name()) + Utils.utf8Length(reference.subject());
         }

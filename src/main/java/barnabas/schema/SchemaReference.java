@@ -7,7 +7,7 @@ package barnabas.schema;
  * @param version in a request, this can be {@link VersionKey#LATEST}
  */
 public record SchemaReference(String name, String subject, int version) {
-    VersionKey target() {
+    public VersionKey target() {
         return new VersionKey(subject, version);
     }
 }

@@ -4,5 +4,6 @@ package barnabas.schema;
 public enum SchemaType {
     AVRO,
     /** JSON Schema. */
-    JSON
+    JSON,
+    PROTOBUF
 }

@@ -158,13 +158,14 @@ final class NodeParts {
                 config.brokerCertificates(),
                 storage.events(),
                 config.security().tokens());
+        NodeSchemas schemas = new NodeSchemas(core, visitors);
         this.capabilities = List.of(
                 coordinators,
                 queues,
                 tiering,
                 balancing,
-                new NodeSchemas(core, visitors),
-                new NodeTopics(core, balancing, produceGate),
+                schemas,
+                new NodeTopics(core, balancing, schemas, produceGate),
                 new NodeMonitoring(core, readiness, settings, coordinators, queues, tiering, balancing));
         this.coordinatorKinds = new CoordinatorKinds(
                 coordinatedTopics().stream()

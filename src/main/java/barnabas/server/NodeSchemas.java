@@ -2,6 +2,7 @@ package barnabas.server;
 
 import akka.actor.typed.javadsl.ActorContext;
 import barnabas.broker.schema.ClusterRegistry;
+import barnabas.broker.schema.RegistryApi;
 import barnabas.broker.schema.SchemasResponder;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.schema.ActiveSchemas;
@@ -9,7 +10,9 @@ import barnabas.coordinator.schema.SchemaCoordinator;
 import barnabas.management.HttpPort;
 import barnabas.management.access.Access;
 import barnabas.management.access.Visitors;
+import barnabas.management.http.Subject;
 import barnabas.management.schemas.RegistryRoutes;
+import barnabas.management.schemas.SchemasApi;
 import barnabas.metadata.SchemaTopic;
 import barnabas.model.InternalTopicNames;
 import barnabas.server.Capability.CoordinatedTopic;
@@ -23,6 +26,16 @@ import org.slf4j.LoggerFactory;
 /** A broker's part in the schema registry. Each broker can be its coordinator, also one that does not serve its port. */
 record NodeSchemas(BrokerCore core, Visitors visitors) implements Capability {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSchemas.class);
+
+    RegistryApi registry() {
+        return new ClusterRegistry(
+                core.cluster(), core.metadata()::controller, core.system().executionContext());
+    }
+
+    @Override
+    public List<Subject> subjects() {
+        return List.of(new SchemasApi(registry(), core.cluster(), core.system()));
+    }
 
     @Override
     public List<CoordinatedTopic> coordinatedTopics() {
@@ -53,9 +66,8 @@ record NodeSchemas(BrokerCore core, Visitors visitors) implements Capability {
                 config.access().certificates(),
                 true);
         var settings = new HttpPort.Settings("schemas", address.host(), address.port(), access, visitors, config.tls());
-        var registry = new ClusterRegistry(
-                core.cluster(), core.metadata()::controller, core.system().executionContext());
-        var routes = new RegistryRoutes(core.system(), registry, core.metadata().auditLog());
+        var routes =
+                new RegistryRoutes(core.system(), registry(), core.metadata().auditLog());
         return List.of(HttpPort.bind(core.system(), settings, routes).thenApply(port -> {
             Endpoint bound = new Endpoint(address.host(), port.address().getPort());
             LOG.info("the schema registry is at {}://{}", config.tls() == null ? "http" : "https", bound);

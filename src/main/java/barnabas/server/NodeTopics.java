@@ -11,12 +11,14 @@ import barnabas.management.configs.ConfigsApi;
 import barnabas.management.emptying.EmptyingApi;
 import barnabas.management.http.Subject;
 import barnabas.management.messages.MessagesApi;
+import barnabas.management.schemas.RecordSchemas;
 import barnabas.management.topics.TopicsApi;
 import java.util.List;
 import java.util.Map;
 
 /** What a broker offers for topics besides the Kafka protocol: their routes, and the scrubbing of their logs. */
-record NodeTopics(BrokerCore core, NodeBalancing balancing, ProduceGate gate) implements Capability {
+record NodeTopics(BrokerCore core, NodeBalancing balancing, NodeSchemas schemas, ProduceGate gate)
+        implements Capability {
     @Override
     public List<Subject> subjects() {
         ClusterView cluster = core.cluster();
@@ -32,7 +34,14 @@ record NodeTopics(BrokerCore core, NodeBalancing balancing, ProduceGate gate) im
                         balancing.transfers(),
                         metadata.auditLog()),
                 new ConfigsApi(cluster, brokerKeys, metadata.topicDefaults(), usage, metadata::controller),
-                new MessagesApi(cluster, core.replicas(), gate, core.meters(), core.system(), core.blocking()),
+                new MessagesApi(
+                        cluster,
+                        core.replicas(),
+                        gate,
+                        core.meters(),
+                        new RecordSchemas(schemas.registry()),
+                        core.system(),
+                        core.blocking()),
                 new EmptyingApi(
                         cluster,
                         new RecordDeletion(cluster.self(), core.cache(), core.replicas(), brokerKeys),

@@ -1,16 +1,15 @@
 package barnabas.format;
 
+import static barnabas.format.Schemas.analyse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import barnabas.schema.Analysis;
-import barnabas.schema.Compatibility;
 import barnabas.schema.Schema;
 import barnabas.schema.SchemaError;
 import barnabas.schema.SchemaRefusal;
 import barnabas.schema.SchemaType;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,19 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The schemas of this test have single quotes in place of double ones. */
 class JsonSchemaTest {
     private static Schema schema(String text) {
-        return new Schema(SchemaType.JSON, text.replace('\'', '"'), List.of(), null);
+        return Schemas.of(SchemaType.JSON, text);
     }
 
     private static Analysis.Resolved alone(String text) {
         return new Analysis.Resolved(schema(text), List.of());
-    }
-
-    private static Analysis.Result analyse(Analysis.Resolved reader, Analysis.Resolved... writers) {
-        List<Analysis.Earlier> earlier = Stream.of(writers)
-                .map(writer -> new Analysis.Earlier(1, writer))
-                .toList();
-        return SchemaAnalyser.analyse(new Analysis(
-                reader, Analysis.Form.CANONICAL, new Analysis.Comparison(Compatibility.BACKWARD, earlier, Set.of())));
     }
 
     private static List<String> whyCannotRead(String reader, String writer) {

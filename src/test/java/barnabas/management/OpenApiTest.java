@@ -25,6 +25,8 @@ class OpenApiTest extends ManagementTestBase {
                     .replace("{partition}", "0")
                     .replace("{broker}", "1")
                     .replace("{group}", "kitchen")
+                    .replace("{subject}", "orders-value")
+                    .replace("{version}", "1")
                     .replace("{id}", "copy");
             for (String method : METHODS) {
                 if (method.equals("get") && place.endsWith("/stream")) {

@@ -42,7 +42,10 @@ record Operation(String method, String path, String body) {
 
     /** The path for the topic, the group or the transactional id with this name. */
     String pathFor(String name) {
-        return path.replace("{partition}", "0").replace("{broker}", "1").replaceAll("\\{\\w+}", name);
+        return path.replace("{partition}", "0")
+                .replace("{broker}", "1")
+                .replace("{version}", "1")
+                .replaceAll("\\{\\w+}", name);
     }
 
     @Override

@@ -20,6 +20,7 @@ import barnabas.broker.RecordDeletion;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
+import barnabas.broker.schema.RegistryApi;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.group.GroupCoordinators;
@@ -44,12 +45,16 @@ import barnabas.management.load.LoadApi;
 import barnabas.management.messages.MessagesApi;
 import barnabas.management.metrics.MetricsApi;
 import barnabas.management.metrics.QueueUsage;
+import barnabas.management.schemas.RecordSchemas;
+import barnabas.management.schemas.SchemasApi;
 import barnabas.management.tiering.TieringApi;
 import barnabas.management.topics.TopicsApi;
 import barnabas.management.transactions.TransactionsApi;
 import barnabas.metadata.TopicDefaults;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
+import barnabas.schema.Registry;
+import barnabas.schema.SchemaResponse;
 import barnabas.tier.StoreHealth;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -80,6 +85,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A node with production settings on free ports, without a broker. The test sets the data that it serves. */
 public final class TestNode implements AutoCloseable {
+    private static final RegistryApi EMPTY_REGISTRY = (request, patience, onUnknownOutcome) -> {
+        SchemaResponse response =
+                new Registry(Long.MAX_VALUE).on(0, request).answers().get(0).response();
+        return response instanceof SchemaResponse.Refused refused
+                ? CompletableFuture.failedFuture(refused.error().because(refused.message()))
+                : CompletableFuture.completedFuture(response);
+    };
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final BrokerId SELF = new BrokerId(1);
 
@@ -173,7 +186,15 @@ public final class TestNode implements AutoCloseable {
                         auditLog),
                 new ConfigsApi(cluster, brokerKeys, new TopicDefaults(1, 3, 1), recent, () -> controller),
                 new ClientsApi(metadata, Authorizer.Mode.ON),
-                new MessagesApi(cluster, replicas, new ProduceGate(), meters, system, blocking),
+                new MessagesApi(
+                        cluster,
+                        replicas,
+                        new ProduceGate(),
+                        meters,
+                        new RecordSchemas(EMPTY_REGISTRY),
+                        system,
+                        blocking),
+                new SchemasApi(EMPTY_REGISTRY, cluster, system),
                 new EmptyingApi(cluster, new RecordDeletion(SELF, metadata, replicas, brokerKeys), auditLog),
                 new GroupsApi(cluster, coordinators, replicas, shareLeaders, auditLog, blocking),
                 new DeadLettersApi(cluster, shareLeaders, auditLog, blocking),

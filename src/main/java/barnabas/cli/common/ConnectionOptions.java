@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -148,6 +149,11 @@ public final class ConnectionOptions {
                 .filter(brokers -> !brokers.isEmpty())
                 .findFirst()
                 .orElse(List.of());
+    }
+
+    /** For a connection to another server, with the client's certificate and the CA certificates of a file. */
+    public SSLContext tls(@Nullable Path ca) {
+        return Trust.of(settings(), ca);
     }
 
     Map<String, String> settings() {

@@ -7,13 +7,18 @@ import barnabas.cli.common.Progress;
 import barnabas.cli.common.Streams;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.TopicMetadata;
+import barnabas.cli.schema.RecordSchemaOptions;
 import barnabas.client.AutoSubscription;
 import barnabas.client.Subscriptions;
+import barnabas.events.Printable;
+import barnabas.format.DecodedRecord;
+import barnabas.format.RecordDecoder;
 import barnabas.management.messages.RecordJson;
 import barnabas.model.StartPosition;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
@@ -33,7 +39,7 @@ import picocli.CommandLine.TypeConversionException;
         description = {
             "Write the value of each record as a line to the standard output.",
             "Values are written byte for byte, each followed by a newline. Records of a partition keep their order. The"
-                    + " command runs until Ctrl-C unless an option ends it."
+                    + " command runs until Ctrl-C unless an option ends it. With --schemas, a value that names a schema is written as JSON."
         },
         footer = {
             "",
@@ -41,11 +47,13 @@ import picocli.CommandLine.TypeConversionException;
             "  barnabas consume orders --exit-at-end",
             "  barnabas consume orders --from end",
             "  barnabas consume orders --group billing",
+            "  barnabas consume orders --schemas http://127.0.0.1:8081",
             "  barnabas consume mails --queue mailers --max 1",
             "  barnabas consume orders --from @2026-01-31T12:00:00Z --max 10 --format json"
         })
 public final class ConsumeCommand extends KafkaCommand {
     private static final int BUFFER_BYTES = 64 * 1024;
+    private static final int WARNINGS_MAX = 10;
     private static final StartPosition BEGINNING = new StartPosition.Beginning();
 
     @Parameters(paramLabel = "TOPIC", description = "The name of the topic")
@@ -90,6 +98,12 @@ public final class ConsumeCommand extends KafkaCommand {
                     "Only the values, or one JSON object per line with key, offset and timestamp." + " Default: text")
     private Format format = Format.TEXT;
 
+    @Mixin
+    private final RecordSchemaOptions schemas = new RecordSchemaOptions();
+
+    /** Null without {@code --schemas}. */
+    private @Nullable RecordDecoder decoder;
+
     public ConsumeCommand(Terminal terminal) {
         super(terminal);
     }
@@ -102,6 +116,9 @@ public final class ConsumeCommand extends KafkaCommand {
         if (max != null && max < 0) {
             throw CommandFailure.usage("--max " + max + " is negative: give the number of records to read.");
         }
+        decoder = schemas.connect(connection)
+                .map(source -> new RecordDecoder(source, RecordDecoder.Limits.DEFAULT, System::nanoTime))
+                .orElse(null);
         if (queue != null) {
             return readQueue(queue);
         }
@@ -192,6 +209,7 @@ public final class ConsumeCommand extends KafkaCommand {
         private final OutputStream out;
         private final Progress progress;
         private long count;
+        private long undecoded;
 
         Printing(OutputStream out, Progress progress) {
             this.out = new BufferedOutputStream(out, BUFFER_BYTES);
@@ -210,9 +228,16 @@ public final class ConsumeCommand extends KafkaCommand {
 
         @Override
         public void take(ConsumerRecord<byte[], byte[]> record) throws IOException {
+            DecodedRecord decoded = decoder == null ? DecodedRecord.NONE : decoder.decode(record);
+            DecodedRecord.Part value = decoded.value();
             if (format == Format.JSON) {
-                out.write(RecordJson.of(record));
+                out.write(RecordJson.of(record, decoded));
+            } else if (value != null && value.json() != null) {
+                out.write((value.json() + "\n").getBytes(StandardCharsets.UTF_8));
             } else {
+                if (value != null) {
+                    warnOfUndecoded(record, String.valueOf(value.failure()));
+                }
                 // A record without a value (a tombstone) becomes an empty line. Only JSON distinguishes it from an
                 // empty value.
                 if (record.value() != null) {
@@ -221,6 +246,17 @@ public final class ConsumeCommand extends KafkaCommand {
                 out.write('\n');
             }
             progress.update(++count);
+        }
+
+        private void warnOfUndecoded(ConsumerRecord<byte[], byte[]> record, String failure) {
+            if (++undecoded <= WARNINGS_MAX) {
+                terminal.err()
+                        .println("The value at " + topic + "-" + record.partition() + "@" + record.offset()
+                                + " is printed as it is stored. " + Printable.of(failure)
+                                + (undecoded == WARNINGS_MAX
+                                        ? " Further such values are only reported with --format json."
+                                        : ""));
+            }
         }
 
         @Override

@@ -8,7 +8,7 @@ final class KeyedLine {
     private final byte @Nullable [] key;
     private final byte[] value;
 
-    private KeyedLine(byte @Nullable [] key, byte[] value) {
+    KeyedLine(byte @Nullable [] key, byte[] value) {
         this.key = key;
         this.value = value;
     }

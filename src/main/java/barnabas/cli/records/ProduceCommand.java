@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
@@ -38,12 +39,13 @@ import picocli.CommandLine.TypeConversionException;
         description = {
             "Send each line of the standard input as a record.",
             "Lines are sent byte for byte, without the newline. Empty lines count, and so does a last line without"
-                    + " a newline."
+                    + " a newline. With --schemas, each value is JSON, and is encoded with a schema."
         },
         footer = {
             "",
             "Examples:",
             "  barnabas produce orders < orders.txt",
+            "  barnabas produce orders --schemas http://127.0.0.1:8081 < orders.jsonl",
             "  echo 'call anna' | barnabas produce reminders --delay 2h",
             "  printf 'anna:2 pears\\nbert:1 plum\\n' | barnabas produce orders --key-separator : --verbose"
         })
@@ -88,6 +90,9 @@ public final class ProduceCommand extends KafkaCommand {
     @Option(names = "--verbose", description = "Print TOPIC-PARTITION@OFFSET for each line, in the order of the lines")
     private boolean verbose;
 
+    @Mixin
+    private final LineEncoding encoding = new LineEncoding();
+
     public ProduceCommand(Terminal terminal) {
         super(terminal);
     }
@@ -100,6 +105,7 @@ public final class ProduceCommand extends KafkaCommand {
         if (partition != null && partition < 0) {
             throw CommandFailure.usage("--partition " + partition + " is negative: partitions count from 0.");
         }
+        LineEncoding.Encoder encoder = encoding.encoder(connection, topic, separator != null);
         ExecutorService acknowledgements = Executors.newSingleThreadExecutor(ProduceCommand::daemon);
         try (Streams streams = connection.streams();
                 var progress = new Progress(terminal, "Sending", -1, !terminal.inIsTerminal() && !verbose)) {
@@ -114,10 +120,14 @@ public final class ProduceCommand extends KafkaCommand {
             try {
                 for (byte[] line = lines.next(); line != null; line = lines.next()) {
                     saved.check(line);
-                    var keyed = separator == null ? KeyedLine.withoutKey(line) : KeyedLine.split(line, separator);
+                    var keyed = encoder.apply(
+                            separator == null ? KeyedLine.withoutKey(line) : KeyedLine.split(line, separator));
                     sender.send(keyed, chosen.of(keyed, sender.sent()));
                     progress.update(sender.written());
                 }
+            } catch (LineEncoding.UnfitLineException unfit) {
+                throw CommandFailure.failed("Line " + (sender.sent() + 1) + " " + unfit.getMessage()
+                        + ". Only the lines before it were written.");
             } finally {
                 sender.finish(); // also if the input fails, because the earlier lines would have no known outcome
             }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 
 /** The options that say which registry a command uses, and how it logs in there. */
 final class RegistryOptions {
-    private static final String PASSWORD = "BARNABAS_SCHEMAS_PASSWORD";
+    static final String PASSWORD = "BARNABAS_SCHEMAS_PASSWORD";
 
     @Option(
             names = {"-r", "--registry"},

@@ -24,20 +24,25 @@ final class SchemaFile {
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "Usually TOPIC-value or TOPIC-key")
     private String subject = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The schema, such as order.avsc or order.json")
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description = "The schema, such as order.avsc, order.proto or order.json")
     private Path file = Path.of("");
 
     @Option(
             names = "--type",
-            paramLabel = "avro|json",
-            description = "The schema's language. Default: json if the file's name ends with .json, else avro")
+            paramLabel = "avro|protobuf|json",
+            description =
+                    "The schema's language. Default: protobuf if the file's name ends with .proto, json for .json, else avro")
     private @Nullable SchemaType type;
 
     @Option(
             names = "--reference",
             paramLabel = "NAME=SUBJECT[:VERSION]",
-            description = "A type that the schema uses by its name, and where it is registered. Without a version, the"
-                    + " latest. Can be repeated")
+            description =
+                    "A type or a file that the schema uses by its name, and where it is registered. Without a version, the"
+                            + " latest. Can be repeated")
     private List<String> references = new ArrayList<>();
 
     String subject() {
@@ -50,14 +55,20 @@ final class SchemaFile {
 
     /** The body of a request with this schema. */
     Map<String, Object> body() {
-        SchemaType byName = file.toString().endsWith(".json") ? SchemaType.JSON : SchemaType.AVRO;
         return Map.of(
                 "schemaType",
-                type == null ? byName : type,
+                type == null ? typeByName() : type,
                 "references",
                 references.stream().map(SchemaFile::reference).toList(),
                 "schema",
                 text());
+    }
+
+    private SchemaType typeByName() {
+        if (file.toString().endsWith(".proto")) {
+            return SchemaType.PROTOBUF;
+        }
+        return file.toString().endsWith(".json") ? SchemaType.JSON : SchemaType.AVRO;
     }
 
     private String text() {

@@ -23,7 +23,8 @@ import java.util.function.Function;
 /** The routes of the console: its pages, forms, live updates and files. */
 final class ConsoleRoutes extends AllDirectives {
     /** The entries of the menu after the overview. Each is also the path of its page. */
-    static final List<String> MENU = List.of("topics", "groups", "transactions", "balance", "access", "events");
+    static final List<String> MENU =
+            List.of("topics", "groups", "schemas", "transactions", "balance", "access", "events");
 
     /** The first segments of the other paths. */
     static final Set<String> NOT_IN_MENU = Set.of("brokers", "new-topic", "doctor", "live", "assets");
@@ -49,6 +50,7 @@ final class ConsoleRoutes extends AllDirectives {
     private final QueuePages queues;
     private final TransactionPages transactions;
     private final BalancePages balance;
+    private final SchemaPages schemas;
     private final LiveRows live;
 
     ConsoleRoutes(Api api, Pages pages, ActorSystem<?> system) {
@@ -67,6 +69,7 @@ final class ConsoleRoutes extends AllDirectives {
         this.queues = new QueuePages(api, pages, cluster);
         this.transactions = new TransactionPages(api, pages, InstantSource.system());
         this.balance = new BalancePages(api, pages);
+        this.schemas = new SchemaPages(api, pages);
         this.live = new LiveRows(api, pages, system);
     }
 
@@ -89,6 +92,8 @@ final class ConsoleRoutes extends AllDirectives {
                 pathPrefix(segment("topics").slash(segment()), this::topic),
                 path("groups", () -> page(lists::groups)),
                 pathPrefix(segment("groups").slash(PathNames.name()), this::group),
+                path("schemas", () -> page(schemas::list)),
+                path(segment("schemas").slash(PathNames.name()), name -> page(given -> schemas.subject(name, given))),
                 path("access", () -> page(given -> access.list("users", given))),
                 path(
                         segment("access").slash(segment()),

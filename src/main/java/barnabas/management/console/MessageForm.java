@@ -23,6 +23,9 @@ record MessageForm(Form form) {
     private static final String HEADERS = "headers";
     private static final String TOMBSTONE = "tombstone";
 
+    /** These fields have the same names in the form and in the request. */
+    private static final List<String> ENCODING = List.of("keySubject", "keyMessage", "valueSubject", "valueMessage");
+
     /** A longer text may not fit into the request for {@code /api}. */
     private static final int EDITABLE_CHARS_MAX = 16 * 1024;
 
@@ -125,6 +128,9 @@ record MessageForm(Form form) {
         if (isEdited(before, HEADERS)) {
             record.put(HEADERS, headers());
         }
+        ENCODING.stream()
+                .filter(field -> !form.text(field).isEmpty())
+                .forEach(field -> record.put(field, form.text(field)));
         return record;
     }
 

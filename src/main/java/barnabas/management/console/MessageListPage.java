@@ -101,8 +101,10 @@ record MessageListPage(Api api, Pages pages) {
             row.put("valuePreview", RecordPreview.preview(value));
             row.put("keySize", key.get("size"));
             row.put("valueSize", value.get("size"));
-            row.put("keyIsText", key.get("text") != null);
-            row.put("valueIsText", value.get("text") != null);
+            row.put("keyIsText", key.get("text") != null || RecordPreview.isDecoded(key));
+            row.put("valueIsText", value.get("text") != null || RecordPreview.isDecoded(value));
+            row.put("keyFailure", RecordPreview.decoded(key).get("failure"));
+            row.put("valueFailure", RecordPreview.decoded(value).get("failure"));
             rows.add(row);
         }
         if (newestFirst) {

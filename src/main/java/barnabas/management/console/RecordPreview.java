@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares a key, a value or a header from {@code /api} for display. */
@@ -30,12 +31,21 @@ final class RecordPreview {
         return binary;
     }
 
+    /** Empty unless the data name a schema. */
+    static Map<String, @Nullable Object> decoded(Map<String, @Nullable Object> data) {
+        return MessageListPage.data(data, "decoded");
+    }
+
+    static boolean isDecoded(Map<String, @Nullable Object> data) {
+        return decoded(data).get("json") != null;
+    }
+
     /** One line, for a list. */
     static String preview(Map<String, @Nullable Object> data) {
         if (size(data) < 0) {
             return "";
         }
-        Object text = data.get("text");
+        Object text = isDecoded(data) ? decoded(data).get("json") : data.get("text");
         String all = text == null ? hexLine(bytes(data)) : text.toString();
         String shown = cut(all, PREVIEW_CHARS_MAX);
         return shown.length() < all.length() ? shown + "…" : all;
@@ -60,6 +70,12 @@ final class RecordPreview {
         shown.put("text", text);
         shown.put("json", text == null || cut ? null : IndentedJson.of(text));
         shown.put("hex", size(data) < 0 ? null : hex(bytes));
+        shown.put("decoded", decoded(data).isEmpty() ? null : decoded(data));
+        if (decoded(data).get("json") instanceof String json) {
+            shown.put("decodedJson", Objects.requireNonNullElse(IndentedJson.of(json), json));
+        } else {
+            shown.put("decodedJson", null);
+        }
         shown.put("given", bytes.length);
         shown.put("hexGiven", Math.min(bytes.length, HEX_BYTES_MAX));
         return shown;

@@ -10,6 +10,7 @@ import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
+import barnabas.format.RecordDecoder;
 import barnabas.management.http.Json;
 import barnabas.management.http.StreamSlots;
 import barnabas.metadata.PartitionImage;
@@ -36,13 +37,13 @@ final class Downloads {
     }
 
     /** A partition without a leader refuses the request, because the file could not say that it is incomplete. */
-    CompletionStage<HttpResponse> download(TopicImage topic, MessagesQuery query) {
+    CompletionStage<HttpResponse> download(TopicImage topic, MessagesQuery query, RecordDecoder decoder) {
         List<Integer> partitions = topic.partitions().stream()
                 .map(PartitionImage::partition)
                 .filter(partition -> query.partition() < 0 || partition == query.partition())
                 .toList();
         return reader.logs(topic, partitions, query.timeMs())
-                .thenApply(logs -> slots.tryReserve(() -> lines(topic, query, logs))
+                .thenApply(logs -> slots.tryReserve(() -> lines(topic, query, logs, decoder))
                         .map(lines -> HttpResponse.create()
                                 .withEntity(HttpEntities.createChunked(JSON_LINES, lines))
                                 // The name of a topic has no character that needs escaping.
@@ -53,7 +54,8 @@ final class Downloads {
                                 "Too many downloads are under way. Limit: " + DOWNLOADS_MAX + ". Try again.")));
     }
 
-    private Source<ByteString, NotUsed> lines(TopicImage topic, MessagesQuery query, Map<Integer, Gathering.Log> logs) {
+    private Source<ByteString, NotUsed> lines(
+            TopicImage topic, MessagesQuery query, Map<Integer, Gathering.Log> logs, RecordDecoder decoder) {
         String filter = query.filter().toLowerCase(Locale.ROOT);
         return Source.from(List.copyOf(logs.entrySet()))
                 .flatMapConcat(log -> reader.range(
@@ -61,8 +63,9 @@ final class Downloads {
                         log.getKey(),
                         query.first(log.getKey(), log.getValue()),
                         query.end(log.getKey(), log.getValue())))
-                .filter(record -> RecordViews.matches(record, filter))
-                .map(record -> ByteString.fromArrayUnsafe(RecordJson.of(record)))
+                .map(record -> new ReadRecord(record, null).decodedBy(decoder))
+                .filter(read -> RecordViews.matches(read, filter))
+                .map(read -> ByteString.fromArrayUnsafe(RecordJson.of(read.record(), read.decoded())))
                 .batchWeighted(CHUNK_BYTES, line -> (long) line.size(), line -> line, ByteString::concat)
                 .async(MessageReader.BLOCKING_DISPATCHER, 1);
     }

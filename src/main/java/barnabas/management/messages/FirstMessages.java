@@ -83,7 +83,7 @@ final class FirstMessages implements Gathering {
         scanned++;
         scannedBytes += read.bytes();
         advanceTo(place.partition(), place.offset() + 1);
-        if (RecordViews.matches(read.record(), filter)) {
+        if (RecordViews.matches(read, filter)) {
             if (isFull()) {
                 Map.Entry<Place, Message> latest = found.pollLastEntry();
                 givenBytes -= RecordViews.size(latest.getValue(), query.bytes());

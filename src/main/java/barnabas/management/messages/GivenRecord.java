@@ -1,5 +1,6 @@
 package barnabas.management.messages;
 
+import barnabas.format.RecordDecoder;
 import barnabas.management.http.Refusal;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
@@ -7,10 +8,13 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +22,18 @@ import org.jspecify.annotations.Nullable;
  * be an object, which cannot repeat a name.
  */
 record GivenRecord(JsonNode body) {
-    static final Set<String> FIELDS =
-            Set.of("key", "keyBase64", "value", "valueBase64", "headers", "partition", "copyOf");
+    static final Set<String> FIELDS = Set.of(
+            "key",
+            "keyBase64",
+            "value",
+            "valueBase64",
+            "headers",
+            "partition",
+            "copyOf",
+            "keySubject",
+            "keyMessage",
+            "valueSubject",
+            "valueMessage");
 
     private static final String EXPECTED =
             "Expected a body like {\"key\":\"k\",\"value\":\"v\",\"headers\":{\"a\":\"b\"},\"partition\":0}."
@@ -55,6 +69,51 @@ record GivenRecord(JsonNode body) {
                 original == null || has(body, "key") ? bytes(body, "key") : original.key(),
                 original == null || has(body, "value") ? bytes(body, "value") : original.value(),
                 original == null || body.has("headers") ? headers(body.path("headers")) : original.headers());
+    }
+
+    /** @see barnabas.management.schemas.RecordSchemas#encode */
+    interface Encoder {
+        byte[] encode(String part, byte[] json, String subject, @Nullable String message);
+    }
+
+    boolean namesSubject() {
+        return Stream.of("keySubject", "keyMessage", "valueSubject", "valueMessage")
+                .anyMatch(body::hasNonNull);
+    }
+
+    /** Encodes the key and the value, if the body has a subject for them. */
+    ProducerRecord<byte[], byte[]> encode(ProducerRecord<byte[], byte[]> record, Encoder encoder) {
+        // Such a header of a copied record would take precedence over the new prefix.
+        Headers headers = new RecordHeaders(record.headers().toArray());
+        if (body.hasNonNull("keySubject")) {
+            headers.remove(RecordDecoder.KEY_HEADER);
+        }
+        if (body.hasNonNull("valueSubject")) {
+            headers.remove(RecordDecoder.VALUE_HEADER);
+        }
+        return new ProducerRecord<>(
+                record.topic(),
+                record.partition(),
+                encode("key", record.key(), encoder),
+                encode("value", record.value(), encoder),
+                headers);
+    }
+
+    /** A null stays null, as with Confluent's serializers. */
+    private byte @Nullable [] encode(String part, byte @Nullable [] json, Encoder encoder) {
+        String subject = name(part + "Subject");
+        String message = name(part + "Message");
+        if (subject == null && message != null) {
+            throw Refusal.badField(part + "Message", "A Protobuf message needs its subject too.");
+        }
+        return subject == null || json == null ? json : encoder.encode(part, json, subject, message);
+    }
+
+    private @Nullable String name(String field) {
+        if (body.hasNonNull(field) && !body.get(field).isTextual()) {
+            throw Refusal.badField(field, field + " must be a string.");
+        }
+        return body.path(field).textValue();
     }
 
     private static boolean isPartition(JsonNode number) {

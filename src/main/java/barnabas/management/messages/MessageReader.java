@@ -3,11 +3,14 @@ package barnabas.management.messages;
 import akka.Done;
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.http.javadsl.model.StatusCodes;
 import akka.japi.Pair;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import barnabas.broker.ClusterView;
+import barnabas.format.DecodedRecord;
+import barnabas.format.RecordDecoder;
 import barnabas.management.groups.GroupResponders;
 import barnabas.management.groups.GroupsResponder.Extent;
 import barnabas.management.http.Refusal;
@@ -30,6 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -59,21 +63,23 @@ final class MessageReader {
 
     private final ClusterView cluster;
     private final ActorSystem<?> system;
+    private final Executor blocking;
     private final GroupResponders offsets;
     private final ClusterMessages messages;
 
     MessageReader(ClusterView cluster, ActorSystem<?> system) {
         this.cluster = cluster;
         this.system = system;
+        this.blocking = system.dispatchers().lookup(DispatcherSelector.fromConfig(BLOCKING_DISPATCHER));
         this.offsets = new GroupResponders(cluster);
         this.messages = new ClusterMessages(cluster);
     }
 
-    CompletionStage<MessageViews.Messages> read(TopicImage topic, MessagesQuery query) {
+    CompletionStage<MessageViews.Messages> read(TopicImage topic, MessagesQuery query, RecordDecoder decoder) {
         Chosen chosen = chosen(topic, query.partition());
         return logs(topic, chosen.led(), query.timeMs()).thenCompose(logs -> {
             Gathering gathering = Gathering.of(query, logs);
-            return gather(topic, gathering.nextRound(), gathering, deadlineAfter(READ_WITHIN))
+            return gather(topic, gathering.nextRound(), gathering, decoder, deadlineAfter(READ_WITHIN))
                     .thenApply(done -> gathering.result(chosen.leaderless()))
                     .thenCompose(found -> withOutcomes(topic, found.messages()).thenApply(found::with));
         });
@@ -194,31 +200,48 @@ final class MessageReader {
 
     /** Reads until there is enough, the end is reached, or the time is over. */
     private CompletionStage<Done> gather(
-            TopicImage topic, Map<Integer, Long> from, Gathering gathering, long untilNanos) {
+            TopicImage topic, Map<Integer, Long> from, Gathering gathering, RecordDecoder decoder, long untilNanos) {
         if (from.isEmpty() || isOver(untilNanos)) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
-        return messages.read(topic, from).thenCompose(parts -> {
-            Map<Integer, Long> next = next(from, parts);
-            for (Part part : parts) {
-                PartRecords records = new PartRecords(topic.name(), part, from.getOrDefault(part.partition(), 0L));
-                boolean isRead = false;
-                while (!isRead && records.hasNext()) {
-                    ReadRecord read = records.next();
-                    if (!gathering.add(read)) {
-                        return CompletableFuture.completedFuture(Done.getInstance());
-                    }
-                    isRead = gathering.advanceTo(part.partition(), read.record().offset() + 1);
-                }
+        return messages.read(topic, from)
+                .thenComposeAsync(
+                        parts -> {
+                            Map<Integer, Long> next = next(from, parts);
+                            for (Part part : parts) {
+                                PartRecords records =
+                                        new PartRecords(topic.name(), part, from.getOrDefault(part.partition(), 0L));
+                                if (!addAll(records, gathering, decoder, untilNanos)) {
+                                    return CompletableFuture.completedFuture(Done.getInstance());
+                                }
+                            }
+                            next.entrySet()
+                                    .removeIf(position -> gathering.advanceTo(position.getKey(), position.getValue()));
+                            if (next.isEmpty()) {
+                                return gather(topic, gathering.nextRound(), gathering, decoder, untilNanos);
+                            }
+                            return next.equals(from)
+                                    ? after(RETRY_BACKOFF, () -> gather(topic, next, gathering, decoder, untilNanos))
+                                    : gather(topic, next, gathering, decoder, untilNanos);
+                        },
+                        blocking);
+    }
+
+    /** Returns whether to continue. A few bytes can take long to decode, so the time is checked after each such record. */
+    private static boolean addAll(PartRecords records, Gathering gathering, RecordDecoder decoder, long untilNanos) {
+        boolean isRead = false;
+        while (!isRead && records.hasNext()) {
+            ReadRecord read = records.next().decodedBy(decoder);
+            if (!gathering.add(read)) {
+                return false;
             }
-            next.entrySet().removeIf(position -> gathering.advanceTo(position.getKey(), position.getValue()));
-            if (next.isEmpty()) {
-                return gather(topic, gathering.nextRound(), gathering, untilNanos);
+            isRead =
+                    gathering.advanceTo(read.record().partition(), read.record().offset() + 1);
+            if (!read.decoded().equals(DecodedRecord.NONE) && isOver(untilNanos)) {
+                return false;
             }
-            return next.equals(from)
-                    ? after(RETRY_BACKOFF, () -> gather(topic, next, gathering, untilNanos))
-                    : gather(topic, next, gathering, untilNanos);
-        });
+        }
+        return true;
     }
 
     /** Where to continue. What was read now comes last, so that each partition has its turn. */

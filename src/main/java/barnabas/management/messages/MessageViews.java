@@ -1,5 +1,6 @@
 package barnabas.management.messages;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -84,9 +85,25 @@ final class MessageViews {
 
     /**
      * The first bytes of a key, a value or a header: {@code text} if they are UTF-8, otherwise {@code base64}.
-     * {@code size} is the full length, or -1 for null. {@code cut} says whether there is more.
+     * {@code size} is the full length, or -1 for null. {@code cut} says whether there is more. Only a key or
+     * a value that names a schema has {@code decoded}.
      */
-    record Data(int size, boolean cut, @Nullable String text, @Nullable String base64) {}
+    record Data(
+            int size,
+            boolean cut,
+            @Nullable String text,
+            @Nullable String base64,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Decoded decoded) {
+        Data(int size, boolean cut, @Nullable String text, @Nullable String base64) {
+            this(size, cut, text, base64, null);
+        }
+    }
+
+    /**
+     * {@code schemaId} is the id or the GUID. {@code json} has the first characters of the decoded form, and {@code cut} says
+     * whether there are more. If it is null, {@code failure} says why.
+     */
+    record Decoded(String schemaId, @Nullable String json, boolean cut, @Nullable String failure) {}
 
     record Header(String name, Data value) {}
 

@@ -24,6 +24,7 @@ import akka.stream.javadsl.Source;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ProduceGate;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.format.RecordDecoder;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
@@ -32,6 +33,7 @@ import barnabas.management.http.Refusal;
 import barnabas.management.http.StreamSlots;
 import barnabas.management.http.Subject;
 import barnabas.management.http.Visitor;
+import barnabas.management.schemas.RecordSchemas;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import java.time.Duration;
@@ -44,7 +46,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -70,6 +71,8 @@ public final class MessagesApi implements Subject {
 
     private final ClusterView cluster;
     private final MessageReader reader;
+    private final RecordSchemas schemas;
+    private final Executor blocking;
     private final Semaphore readers = new Semaphore(READERS_MAX);
     private final StreamSlots tails;
     private final Downloads downloads;
@@ -81,9 +84,12 @@ public final class MessagesApi implements Subject {
             ReplicaDirectory replicas,
             ProduceGate gate,
             Meters meters,
+            RecordSchemas schemas,
             ActorSystem<?> system,
             Executor blocking) {
         this.cluster = cluster;
+        this.schemas = schemas;
+        this.blocking = blocking;
         this.reader = new MessageReader(cluster, system);
         this.tails = new StreamSlots(TAILS_MAX, system);
         this.downloads = new Downloads(reader, system);
@@ -109,9 +115,13 @@ public final class MessagesApi implements Subject {
                         topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::tail))));
     }
 
-    private Route query(HttpRequest request, String name, BiFunction<TopicImage, MessagesQuery, Route> answer) {
+    private interface Reading {
+        Route answer(TopicImage topic, MessagesQuery query, RecordDecoder decoder);
+    }
+
+    private Route query(HttpRequest request, String name, Reading reading) {
         MessagesQuery query = MessagesQuery.parse(Parameters.of(request));
-        return answer.apply(existing(name, query.partition()), query);
+        return reading.answer(existing(name, query.partition()), query, schemas.decoderFor(request));
     }
 
     /** Throws a {@link Refusal} unless the topic has this partition. -1 stands for any. */
@@ -129,12 +139,12 @@ public final class MessagesApi implements Subject {
 
     // reading
 
-    private Route read(TopicImage topic, MessagesQuery query) {
-        return Json.respondLater(asReader(() -> reader.read(topic, query)));
+    private Route read(TopicImage topic, MessagesQuery query, RecordDecoder decoder) {
+        return Json.respondLater(asReader(() -> reader.read(topic, query, decoder)));
     }
 
-    private Route download(TopicImage topic, MessagesQuery query) {
-        return completeWithFuture(downloads.download(topic, query));
+    private Route download(TopicImage topic, MessagesQuery query, RecordDecoder decoder) {
+        return completeWithFuture(downloads.download(topic, query, decoder));
     }
 
     private <T> CompletionStage<T> asReader(Supplier<CompletionStage<T>> reading) {
@@ -150,19 +160,21 @@ public final class MessagesApi implements Subject {
 
     // following
 
-    private Route tail(TopicImage topic, MessagesQuery query) {
-        return tails.tryReserve(() -> events(topic, query))
+    private Route tail(TopicImage topic, MessagesQuery query, RecordDecoder decoder) {
+        return tails.tryReserve(() -> events(topic, query, decoder))
                 .<Route>map(events -> completeOK(events, EventStreamMarshalling.toEventStream()))
                 .orElseGet(() -> complete(Json.failure(
                         StatusCodes.TOO_MANY_REQUESTS,
                         "Too many message streams are open. Limit: " + TAILS_MAX + ".")));
     }
 
-    private Source<ServerSentEvent, NotUsed> events(TopicImage topic, MessagesQuery query) {
+    private Source<ServerSentEvent, NotUsed> events(TopicImage topic, MessagesQuery query, RecordDecoder decoder) {
         String filter = query.filter().toLowerCase(Locale.ROOT);
         return reader.follow(topic, query.partition())
-                .filter(read -> RecordViews.matches(read.record(), filter))
+                .map(read -> read.decodedBy(decoder))
+                .filter(read -> RecordViews.matches(read, filter))
                 .map(read -> RecordViews.of(read, query.bytes()))
+                .async(MessageReader.BLOCKING_DISPATCHER, 1)
                 .conflateWithSeed(Pending::new, Pending::add)
                 .throttle(1, TAIL_EVERY)
                 .mapAsync(1, pending -> reader.withOutcomes(topic, List.copyOf(pending.messages))
@@ -194,9 +206,21 @@ public final class MessagesApi implements Subject {
 
     private Route write(HttpRequest request, String topic) {
         return new JsonPost(GivenRecord.FIELDS).route(request, body -> record(request, topic, new GivenRecord(body))
+                .thenCompose(record -> encoded(request, new GivenRecord(body), record))
                 .thenCompose(record ->
                         reader.write(existing(topic, Objects.requireNonNullElse(record.partition(), -1)), record))
                 .thenApply(Json::ok));
+    }
+
+    /** An encoding keeps a thread and a parsed schema, as a reader does. */
+    private CompletionStage<ProducerRecord<byte[], byte[]>> encoded(
+            HttpRequest request, GivenRecord given, ProducerRecord<byte[], byte[]> record) {
+        if (!given.namesSubject()) {
+            return CompletableFuture.completedFuture(record);
+        }
+        GivenRecord.Encoder encoder =
+                (part, json, subject, message) -> schemas.encode(request, part, json, subject, message);
+        return asReader(() -> CompletableFuture.supplyAsync(() -> given.encode(record, encoder), blocking));
     }
 
     private CompletionStage<ProducerRecord<byte[], byte[]>> record(

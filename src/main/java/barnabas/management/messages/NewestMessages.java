@@ -121,7 +121,7 @@ final class NewestMessages implements Gathering {
             search.oldestOffset = record.offset();
             search.oldestMs = record.timestamp();
         }
-        if (RecordViews.matches(record, filter)) {
+        if (RecordViews.matches(read, filter)) {
             search.partial.addFirst(RecordViews.of(read, query.bytes()));
             if (search.partial.size() > query.limit()) {
                 search.partial.removeLast();

@@ -1,6 +1,8 @@
 package barnabas.management.messages;
 
+import barnabas.format.DecodedRecord;
 import barnabas.management.http.Json;
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Formats a record as one line of JSON, for downloads and for {@code barnabas consume}.
@@ -21,6 +24,11 @@ public final class RecordJson {
     private RecordJson() {}
 
     public static byte[] of(ConsumerRecord<byte[], byte[]> record) {
+        return of(record, DecodedRecord.NONE);
+    }
+
+    /** Has further fields for a key or a value that names a schema. */
+    public static byte[] of(ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded) {
         var json = new LinkedHashMap<String, Object>();
         json.put("topic", record.topic());
         json.put("partition", record.partition());
@@ -28,7 +36,9 @@ public final class RecordJson {
         json.put("timestamp", record.timestamp());
         record.deliveryCount().ifPresent(count -> json.put("deliveryCount", count));
         putBytes(json, "key", record.key());
+        putDecoded(json, "key", decoded.key());
         putBytes(json, "value", record.value());
+        putDecoded(json, "value", decoded.value());
         List<Map<String, Object>> headers = new ArrayList<>();
         for (Header header : record.headers()) {
             var one = new LinkedHashMap<String, Object>();
@@ -40,6 +50,17 @@ public final class RecordJson {
             json.put("headers", headers);
         }
         return (Json.text(json) + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static void putDecoded(Map<String, Object> json, String name, DecodedRecord.@Nullable Part part) {
+        if (part != null) {
+            json.put(name + "SchemaId", part.schema().toString());
+            if (part.json() == null) {
+                json.put(name + "Failure", String.valueOf(part.failure()));
+            } else {
+                json.put(name + "Decoded", new RawValue(part.json()));
+            }
+        }
     }
 
     @SuppressWarnings("NullAway") // A null in the map becomes a null in JSON.

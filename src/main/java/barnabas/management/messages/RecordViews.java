@@ -1,5 +1,6 @@
 package barnabas.management.messages;
 
+import barnabas.format.DecodedRecord;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -34,11 +35,28 @@ final class RecordViews {
                 record.partition(),
                 record.offset(),
                 record.timestamp(),
-                data(record.key(), bytes),
-                data(record.value(), bytes),
+                withDecoded(data(record.key(), bytes), read.decoded().key(), bytes),
+                withDecoded(data(record.value(), bytes), read.decoded().value(), bytes),
                 headers,
                 read.transactionalProducer(),
                 read.transactionalProducer() == null ? null : "unknown");
+    }
+
+    private static MessageViews.Data withDecoded(MessageViews.Data data, DecodedRecord.@Nullable Part part, int chars) {
+        if (part == null) {
+            return data;
+        }
+        String json = part.json();
+        boolean isCut = json != null && json.length() > chars;
+        if (json != null && isCut) {
+            json = json.substring(0, Character.isLowSurrogate(json.charAt(chars)) ? chars - 1 : chars);
+        }
+        return new MessageViews.Data(
+                data.size(),
+                data.cut(),
+                data.text(),
+                data.base64(),
+                new MessageViews.Decoded(part.schema().toString(), json, isCut, part.failure()));
     }
 
     /** About how many bytes of keys, values and headers a message has, if each is cut to {@code bytes}. */
@@ -46,8 +64,15 @@ final class RecordViews {
         return Stream.concat(
                         Stream.of(message.key(), message.value()),
                         message.headers().stream().map(MessageViews.Header::value))
-                .mapToLong(data -> Math.max(0, Math.min(data.size(), bytes)))
+                .mapToLong(data -> Math.max(0, Math.min(data.size(), bytes)) + charsOf(data.decoded()))
                 .sum();
+    }
+
+    private static long charsOf(MessageViews.@Nullable Decoded decoded) {
+        return decoded == null
+                ? 0
+                : String.valueOf(decoded.json() == null ? decoded.failure() : decoded.json())
+                        .length();
     }
 
     private static String cut(String name, int chars) {
@@ -84,11 +109,12 @@ final class RecordViews {
     }
 
     /**
-     * Whether a key, a value or a header contains a text.
+     * Whether a key, a value or a header contains a text, as it is stored or as it is decoded.
      *
      * @param lowerCase the text in lower case; every record contains the empty text
      */
-    static boolean matches(ConsumerRecord<byte[], byte[]> record, String lowerCase) {
+    static boolean matches(ReadRecord read, String lowerCase) {
+        ConsumerRecord<byte[], byte[]> record = read.record();
         if (lowerCase.isEmpty() || contains(record.key(), lowerCase) || contains(record.value(), lowerCase)) {
             return true;
         }
@@ -97,7 +123,14 @@ final class RecordViews {
                 return true;
             }
         }
-        return false;
+        return contains(read.decoded().key(), lowerCase)
+                || contains(read.decoded().value(), lowerCase);
+    }
+
+    private static boolean contains(DecodedRecord.@Nullable Part part, String lowerCase) {
+        return part != null
+                && part.json() != null
+                && part.json().toLowerCase(Locale.ROOT).contains(lowerCase);
     }
 
     private static boolean contains(byte @Nullable [] bytes, String lowerCase) {

@@ -4,6 +4,7 @@ import akka.NotUsed;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.scaladsl.model.IllegalUriException;
 import akka.stream.javadsl.Source;
+import barnabas.schema.Schema;
 import barnabas.schema.SchemaError;
 import barnabas.schema.SchemaLimits;
 import barnabas.schema.SubjectSettings;
@@ -78,6 +79,13 @@ record Call(HttpRequest request, Map<String, String> arguments, RequestBody body
 
     boolean flag(String name) {
         return parameter(name).filter("true"::equalsIgnoreCase).isPresent();
+    }
+
+    /** Rule R14: the schema's text, or the descriptor of a Protobuf schema if the client asks for that. */
+    String formOf(Schema schema) {
+        boolean wantsDescriptor =
+                parameter("format").filter("serialized"::equalsIgnoreCase).isPresent();
+        return wantsDescriptor && schema.descriptor() != null ? schema.descriptor() : schema.text();
     }
 
     /** For a request of one version. */

@@ -39,7 +39,7 @@ final class RegistryJson {
     }
 
     /** Avro is the default, so its schemas have no {@code schemaType}. */
-    static ObjectNode schema(Schema schema, UUID guid) {
+    static ObjectNode schema(Call call, Schema schema, UUID guid) {
         ObjectNode json = object().put("guid", guid.toString()).putPOJO("references", schema.references());
         if (schema.type() != SchemaType.AVRO) {
             json.put("schemaType", schema.type().name());
@@ -47,12 +47,12 @@ final class RegistryJson {
         if (schema.metadata() != null) {
             json.putRawValue("metadata", new RawValue(schema.metadata()));
         }
-        return json.put("schema", schema.text());
+        return json.put("schema", call.formOf(schema));
     }
 
-    static ObjectNode version(Version version, Schema schema) {
+    static ObjectNode version(Call call, Version version, Schema schema) {
         ObjectNode json = subjectAndNumber(version).put("id", version.id());
-        json.setAll(schema(schema, schema.guid()));
+        json.setAll(schema(call, schema, schema.guid()));
         return version.deleted() ? json.put("deleted", true) : json;
     }
 

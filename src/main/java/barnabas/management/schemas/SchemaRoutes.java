@@ -28,7 +28,7 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
         return List.of(
                 Route.of("GET /schemas/ids/{id}", this::byId),
                 Route.of("GET /schemas/ids/{id}/schema", call -> permitted(call, call.id())
-                        .thenApply(entry -> RegistryJson.text(entry.schema().text()))),
+                        .thenApply(entry -> RegistryJson.text(call.formOf(entry.schema())))),
                 Route.of("GET /schemas/ids/{id}/subjects", call -> versionsOf(call)
                         .thenApply(versions ->
                                 RegistryJson.array(call.slice(VersionLists.distinct(versions.map(Version::subject)))))),
@@ -42,7 +42,7 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
 
     private CompletionStage<HttpResponse> byId(Call call) {
         CompletionStage<ObjectNode> json =
-                permitted(call, call.id()).thenApply(entry -> RegistryJson.schema(entry.schema(), entry.guid()));
+                permitted(call, call.id()).thenApply(entry -> RegistryJson.schema(call, entry.schema(), entry.guid()));
         if (call.flag("fetchMaxId")) {
             json = json.thenCompose(schema -> registry.read(new GetSchema(call.id()), FoundSchema.class)
                     .thenApply(found -> schema.put("maxId", found.highestId())));
@@ -53,7 +53,7 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
     private CompletionStage<HttpResponse> byGuid(Call call) {
         return cache.idOf(call.guid()).thenCompose(id -> permitted(call, id)
                 .thenApply(entry -> RegistryJson.ok(
-                        RegistryJson.schema(entry.schema(), entry.guid()).put("id", id))));
+                        RegistryJson.schema(call, entry.schema(), entry.guid()).put("id", id))));
     }
 
     /** Rule R19: the user needs DESCRIBE on one subject that has the schema. */
@@ -87,7 +87,7 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
                                 call.subjectPrefix(), call.visibilityOfList(), call.flag("latestOnly"), after))
                 .thenApply(versions -> RegistryJson.array(
                                 call.slice(versions).mapAsync(READS_AHEAD, version -> cache.get(version.id())
-                                        .thenApply(entry -> RegistryJson.version(version, entry.schema()))))
+                                        .thenApply(entry -> RegistryJson.version(call, version, entry.schema()))))
                         .addAttribute(ResponseBudget.HAS_SCHEMAS, true));
     }
 }

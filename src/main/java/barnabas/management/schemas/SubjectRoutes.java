@@ -42,10 +42,10 @@ record SubjectRoutes(RegistryApi registry, SchemaCache cache, Changes changes) {
                 Route.of("GET /subjects/{subject}/versions", this::versions),
                 Route.of("POST /subjects/{subject}/versions", this::register),
                 Route.of("GET /subjects/{subject}/versions/{version}", call -> version(call)
-                        .thenApply(SubjectRoutes::respond)),
+                        .thenApply(found -> respond(call, found))),
                 Route.of("DELETE /subjects/{subject}/versions/{version}", this::deleteVersion),
                 Route.of("GET /subjects/{subject}/versions/{version}/schema", call -> version(call)
-                        .thenApply(found -> RegistryJson.text(found.schema().text()))),
+                        .thenApply(found -> RegistryJson.text(call.formOf(found.schema())))),
                 Route.of("GET /subjects/{subject}/versions/{version}/referencedby", this::referrers),
                 Route.of("POST /compatibility/subjects/{subject}/versions", call -> check(call, null)),
                 Route.of(
@@ -76,8 +76,8 @@ record SubjectRoutes(RegistryApi registry, SchemaCache cache, Changes changes) {
         return registry.read(new GetVersion(call.version(), call.visibility()), FoundVersion.class);
     }
 
-    private static HttpResponse respond(FoundVersion found) {
-        return RegistryJson.ok(RegistryJson.version(found.version(), found.schema()));
+    private static HttpResponse respond(Call call, FoundVersion found) {
+        return RegistryJson.ok(RegistryJson.version(call, found.version(), found.schema()));
     }
 
     private CompletionStage<HttpResponse> referrers(Call call) {
@@ -96,7 +96,7 @@ record SubjectRoutes(RegistryApi registry, SchemaCache cache, Changes changes) {
 
     private CompletionStage<HttpResponse> lookUp(Call call) {
         return registry.read(new LookUp(call.subject(), schemaIn(call), call.visibility()), FoundVersion.class)
-                .thenApply(SubjectRoutes::respond);
+                .thenApply(found -> respond(call, found));
     }
 
     private CompletionStage<HttpResponse> check(Call call, @Nullable Integer against) {
@@ -129,7 +129,8 @@ record SubjectRoutes(RegistryApi registry, SchemaCache cache, Changes changes) {
                     new Import(subject, schema, id, call.body().positive("version", SchemaError.INVALID_VERSION));
             registered = changes.make(call, subject, request, Registered.class, SubjectRoutes::details);
         }
-        return registered.thenApply(answer -> RegistryJson.ok(RegistryJson.version(answer.version(), answer.schema())));
+        return registered.thenApply(
+                answer -> RegistryJson.ok(RegistryJson.version(call, answer.version(), answer.schema())));
     }
 
     private static Map<String, ?> details(Registered answer) {

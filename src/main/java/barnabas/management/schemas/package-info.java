@@ -1,5 +1,6 @@
 /**
- * The port of the schema registry, which serves Confluent's REST API. {@code docs/internals/schemas.md} defines the rules.
+ * The port of the schema registry, which serves Confluent's REST API, and what the management port shows of schemas.
+ * {@code docs/internals/schemas.md} defines the rules.
  */
 @NullMarked
 package barnabas.management.schemas;

@@ -7,10 +7,12 @@ import static barnabas.management.schemas.RegistryHttp.bodyWithReference;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.format.AvroTexts;
 import barnabas.management.schemas.RegistryHttp.Answer;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -33,7 +35,7 @@ class SubjectAclsTest {
 
     @RegisterExtension
     static final RegistryBroker BROKER = new RegistryBroker(
-            "management.password = pears, security { authorization = on, super-users = [\"User:ANONYMOUS\"] }");
+            "management { password = pears, writable = true }, security { authorization = on, super-users = [\"User:ANONYMOUS\"] }");
 
     private final RegistryHttp admin = as("admin");
     private final RegistryHttp producer = as("producer");
@@ -73,6 +75,35 @@ class SubjectAclsTest {
     private static void assertForbidden(Answer answer, String needed) {
         assertThat(answer.errorCode()).isEqualTo(40301);
         assertThat(answer.text()).contains("needs an ACL for " + needed);
+    }
+
+    @Test
+    void theManagementPortDecodesAndEncodesOnlyWithSchemasThatTheUserMayRead() throws Exception {
+        BROKER.clients().createTopic("orders", 1, 1, Map.of());
+        admin.post(
+                        "/subjects/orders-key/versions",
+                        RegistryHttp.bodyWithReference(
+                                record("Key", AvroTexts.field("of", "Salary")), "Salary", "salaries-value"))
+                .ok();
+        Function<String, RegistryHttp> api = user ->
+                BROKER.management().with("Content-Type", "application/json").as(user, PASSWORD);
+        String body =
+                "{\"key\":\"{\\\"of\\\":{}}\",\"keySubject\":\"orders-key\",\"value\":\"{}\",\"valueSubject\":\"salaries-value\"}";
+
+        assertThat(api.apply("producer")
+                        .post("/api/topics/orders/messages", body)
+                        .status())
+                .isEqualTo(403);
+        api.apply("admin").post("/api/topics/orders/messages", body).ok();
+
+        assertThat(api.apply("admin").get("/api/topics/orders/messages").ok().findValuesAsText("json"))
+                .containsExactly("{\"of\":{}}", "{}");
+        assertThat(api.apply("consumer").get("/api/topics/orders/messages").ok().findValuesAsText("failure"))
+                .hasSize(2)
+                .allSatisfy(failure -> assertThat(failure).contains("an ACL for DESCRIBE"));
+        assertThat(api.apply("consumer").get("/api/schemas").ok().findValuesAsText("name"))
+                .contains("orders-value")
+                .doesNotContain("salaries-value");
     }
 
     @Test

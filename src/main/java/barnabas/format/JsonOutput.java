@@ -1,0 +1,74 @@
+package barnabas.format;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Writer;
+
+/** Collects the JSON of a decoded record, and ends the decoding at the limits of rule R21. */
+final class JsonOutput extends Writer {
+    static final String TOO_DEEP = "it is nested more than " + JsonText.NESTING_MAX + " deep";
+
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamWriteConstraints(StreamWriteConstraints.builder()
+                    .maxNestingDepth(JsonText.NESTING_MAX)
+                    .build())
+            // The table of names would keep the keys of all users' records.
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build();
+
+    private final StringBuilder text = new StringBuilder();
+    private final int charsMax;
+
+    JsonOutput(int charsMax) {
+        this.charsMax = charsMax;
+    }
+
+    JsonGenerator generator() throws IOException {
+        return JSON.createGenerator(this);
+    }
+
+    JsonOutput withSameLimit() {
+        return new JsonOutput(charsMax);
+    }
+
+    /** Leaves out white space and needless escapes. Numbers stay as they are written. */
+    static void copy(Reader source, JsonGenerator target) throws IOException {
+        try (JsonParser parser = JSON.createParser(source)) {
+            do {
+                if (parser.nextToken() == null) {
+                    throw new UnfitRecordException(RecordCodec.TOO_SHORT);
+                } else if (parser.currentToken().isNumeric()) {
+                    target.writeNumber(parser.getText());
+                } else {
+                    target.copyCurrentEvent(parser);
+                }
+            } while (!parser.getParsingContext().inRoot());
+            if (parser.nextToken() != null) {
+                throw new UnfitRecordException("more follows after its JSON");
+            }
+        }
+    }
+
+    @Override
+    public void write(char[] chars, int offset, int length) {
+        if (length > charsMax - text.length()) {
+            throw new UnfitRecordException("its JSON has more than " + charsMax + " characters");
+        }
+        text.append(chars, offset, length);
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+}

@@ -1,0 +1,231 @@
+package barnabas.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
+import org.apache.avro.io.BinaryEncoder;
+import org.apache.avro.io.EncoderFactory;
+import org.apache.avro.util.internal.Accessor;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes one record from the JSON that {@link AvroCodec} describes. A union may also name its branch where it need not. */
+final class JsonToAvro {
+    /** Defaults can contain further defaults, and each branch of a union may be tried. */
+    private static final int STEPS_MAX = 1_000_000;
+
+    private static final int BYTES_MAX = 16 << 20;
+    private static final Set<String> SPECIAL_NUMBERS = Set.of("NaN", "Infinity", "-Infinity");
+
+    /** Is caught by nothing that tries the next branch of a union. */
+    private static final class BeyondLimit extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        BeyondLimit() {
+            super("it is too large, or nested too deep");
+        }
+    }
+
+    /** Lets a branch that does not fit take its bytes back. */
+    private static final class Output extends ByteArrayOutputStream {
+        void truncate(int size) {
+            count = size;
+        }
+    }
+
+    /**
+     * Where a value is.
+     *
+     * @param inDefault a default has a decimal in the form of its bytes
+     */
+    private record Place(@Nullable Place outer, String step, int depth, boolean inDefault) {
+        Place inner(String name) {
+            return new Place(this, name, depth + 1, inDefault);
+        }
+
+        String path() {
+            if (outer == null) {
+                return "";
+            }
+            return step.startsWith("[") ? outer.path() + step : UnfitRecordException.pathOf(outer.path(), step);
+        }
+
+        UnfitRecordException fault(String fault) {
+            return UnfitRecordException.at(path(), fault);
+        }
+    }
+
+    private final Output output = new Output();
+    private final BinaryEncoder avro = EncoderFactory.get().directBinaryEncoder(output, null);
+    private int steps;
+
+    byte[] convert(JsonNode json, Schema type) throws IOException {
+        write(json, type, new Place(null, "", 0, false));
+        return output.toByteArray();
+    }
+
+    private void write(JsonNode json, Schema type, Place place) throws IOException {
+        if (++steps > STEPS_MAX || place.depth() > JsonText.NESTING_MAX || output.size() > BYTES_MAX) {
+            throw new BeyondLimit();
+        }
+        switch (type.getType()) {
+            case NULL -> require(json.isNull(), json, type, place);
+            case BOOLEAN -> avro.writeBoolean(
+                    require(json.isBoolean(), json, type, place).booleanValue());
+            case INT, LONG -> avro.writeLong(integer(json, type, place));
+            case FLOAT -> avro.writeFloat(Float.parseFloat(floatingPoint(json, type, place)));
+            case DOUBLE -> avro.writeDouble(Double.parseDouble(floatingPoint(json, type, place)));
+            case STRING -> avro.writeString(
+                    require(json.isTextual(), json, type, place).textValue());
+            case BYTES -> avro.writeBytes(bytes(json, type, place));
+            case FIXED -> {
+                byte[] bytes = bytes(json, type, place);
+                require(bytes.length == type.getFixedSize(), json, type, place);
+                avro.writeFixed(bytes);
+            }
+            case ENUM -> avro.writeEnum(type.getEnumOrdinal(
+                    require(json.isTextual() && type.hasEnumSymbol(json.textValue()), json, type, place)
+                            .textValue()));
+            case UNION -> union(json, type, place);
+            case RECORD -> record(require(json.isObject(), json, type, place), type, place);
+            case ARRAY -> array(require(json.isArray(), json, type, place), type, place);
+            case MAP -> map(require(json.isObject(), json, type, place), type, place);
+        }
+    }
+
+    private static long integer(JsonNode json, Schema type, Place place) {
+        if (json.isTextual() && AvroLogicalTypes.isTime(type)) {
+            return AvroLogicalTypes.parseTime(type, json.textValue()).orElseThrow(() -> mismatch(json, type, place));
+        }
+        boolean fits = type.getType() == Schema.Type.INT ? json.canConvertToInt() : json.canConvertToLong();
+        return require(json.isIntegralNumber() && fits, json, type, place).longValue();
+    }
+
+    private static String floatingPoint(JsonNode json, Schema type, Place place) {
+        if (json.isTextual() && SPECIAL_NUMBERS.contains(json.textValue())) {
+            return json.textValue();
+        }
+        double rounded = type.getType() == Schema.Type.FLOAT ? json.floatValue() : json.doubleValue();
+        return require(json.isNumber() && Double.isFinite(rounded), json, type, place)
+                .asText();
+    }
+
+    private static byte[] bytes(JsonNode json, Schema type, Place place) {
+        if (AvroLogicalTypes.isDecimal(type) && !place.inDefault()) {
+            return AvroLogicalTypes.writeDecimal(
+                            type, require(json.isNumber(), json, type, place).decimalValue())
+                    .orElseThrow(() -> mismatch(json, type, place));
+        }
+        require(
+                json.isTextual() && json.textValue().chars().allMatch(character -> character <= 0xff),
+                json,
+                type,
+                place);
+        return json.textValue().getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** Takes the branch that the JSON names, else the first one that fits. */
+    private void union(JsonNode json, Schema type, Place place) throws IOException {
+        String name = json.isObject() && json.size() == 1 && !place.inDefault()
+                ? json.fieldNames().next()
+                : "";
+        Integer named = type.getIndexNamed(name);
+        List<Map.Entry<Integer, JsonNode>> attempts = new ArrayList<>();
+        for (int index = 0; index < type.getTypes().size(); index++) {
+            if (json.isNull() == (type.getTypes().get(index).getType() == Schema.Type.NULL)) {
+                attempts.add(Map.entry(index, json));
+            }
+        }
+        if (named != null) {
+            // A map, or a record, can have a key with the name of the branch.
+            attempts.add(AvroCodec.namesItsBranch(type) ? 0 : attempts.size(), Map.entry(named, json.get(name)));
+        }
+        steps += type.getTypes().size();
+        List<UnfitRecordException> faults = new ArrayList<>();
+        int size = output.size();
+        for (Map.Entry<Integer, JsonNode> attempt : attempts) {
+            try {
+                avro.writeIndex(attempt.getKey());
+                write(attempt.getValue(), type.getTypes().get(attempt.getKey()), place);
+                return;
+            } catch (UnfitRecordException fault) {
+                output.truncate(size);
+                faults.add(fault);
+            }
+        }
+        throw faults.size() == 1 || (named != null && !faults.isEmpty()) ? faults.get(0) : mismatch(json, type, place);
+    }
+
+    private void record(JsonNode json, Schema type, Place place) throws IOException {
+        steps += json.size();
+        for (Map.Entry<String, JsonNode> given : json.properties()) {
+            if (type.getField(given.getKey()) == null) {
+                throw place.inner(given.getKey()).fault("is not in the schema");
+            }
+        }
+        for (Schema.Field field : type.getFields()) {
+            Place inner = place.inner(field.name());
+            if (json.has(field.name())) {
+                write(json.get(field.name()), field.schema(), inner);
+            } else if (field.hasDefaultValue()) {
+                write(
+                        Accessor.defaultValue(field),
+                        field.schema(),
+                        new Place(place, field.name(), inner.depth(), true));
+            } else {
+                throw inner.fault("is missing, and has no default");
+            }
+        }
+    }
+
+    private void array(JsonNode json, Schema type, Place place) throws IOException {
+        avro.setItemCount(json.size());
+        for (int index = 0; index < json.size(); index++) {
+            write(json.get(index), type.getElementType(), place.inner("[" + index + "]"));
+        }
+        avro.writeArrayEnd();
+    }
+
+    private void map(JsonNode json, Schema type, Place place) throws IOException {
+        avro.setItemCount(json.size());
+        for (Map.Entry<String, JsonNode> entry : json.properties()) {
+            avro.writeString(entry.getKey());
+            write(entry.getValue(), type.getValueType(), place.inner(entry.getKey()));
+        }
+        avro.writeMapEnd();
+    }
+
+    private static JsonNode require(boolean fits, JsonNode json, Schema type, Place place) {
+        if (!fits) {
+            throw mismatch(json, type, place);
+        }
+        return json;
+    }
+
+    private static UnfitRecordException mismatch(JsonNode json, Schema type, Place place) {
+        String given = json.isContainerNode() ? (json.isArray() ? "an array" : "an object") : json.toString();
+        return place.fault("has to be " + expected(type) + ", but is " + given);
+    }
+
+    private static String expected(Schema type) {
+        if (AvroLogicalTypes.isDecimal(type)) {
+            return "a number of " + type.getObjectProp("precision") + " digits at most, with "
+                    + ((LogicalTypes.Decimal) type.getLogicalType()).getScale() + " of them after the point";
+        } else if (AvroLogicalTypes.isTime(type)) {
+            return "a " + type.getLogicalType().getName() + " such as \"" + AvroLogicalTypes.printTime(type, 0) + "\"";
+        }
+        return switch (type.getType()) {
+            case ENUM -> "one of " + type.getEnumSymbols();
+            case UNION -> "one of the types "
+                    + type.getTypes().stream().map(Schema::getFullName).toList();
+            case FIXED -> "a string of " + type.getFixedSize() + " bytes";
+            default -> "of the type " + type.getFullName();
+        };
+    }
+}

@@ -1,0 +1,94 @@
+package barnabas.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.ExecutionConfig;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.path.PathType;
+import com.networknt.schema.regex.RegularExpression;
+import java.util.Locale;
+
+/** Checks records against a JSON Schema, in a limited number of steps. The library fetches nothing (rule R15). */
+final class JsonValidator {
+    private static final int STEPS_MAX = 1_000_000;
+
+    /** A level of a record takes a few schemas, for its reference and its combinations. */
+    private static final int DEPTH_MAX = 3 * JsonText.NESTING_MAX;
+
+    /** Each failed branch of a combination keeps its errors. */
+    private static final int STEPS_OF_ERROR = 20;
+
+    private final Schema schema;
+
+    JsonValidator(JsonDocuments documents) {
+        SchemaRegistryConfig config = SchemaRegistryConfig.builder()
+                .regularExpressionFactory(JsonValidator::compile)
+                .formatAssertionsEnabled(false)
+                .preloadSchema(false)
+                .pathType(PathType.JSON_PATH)
+                .locale(Locale.ENGLISH)
+                .build();
+        // Confluent's serializers take this draft for a schema that names none.
+        this.schema = SchemaRegistry.withDefaultDialect(
+                        SpecificationVersion.DRAFT_7, registry -> registry.schemaRegistryConfig(config)
+                                .schemas(address -> textAt(address, documents)))
+                .getSchema(documents.root());
+    }
+
+    /** Never returns null, with which the library would look for other sources. */
+    private static String textAt(String address, JsonDocuments documents) {
+        return documents.dependencies().stream()
+                .filter(each -> address.equals(each.name()) || address.endsWith("/" + each.name()))
+                .map(each -> each.schema().text())
+                .findFirst()
+                .or(() -> documents.documentAt(address).map(JsonNode::toString))
+                .orElseThrow(() -> new UnfitRecordException(
+                        "the schema needs '" + address + "', which is none of its references"));
+    }
+
+    /** Java's own patterns can take exponential time. */
+    private static RegularExpression compile(String pattern) {
+        com.google.re2j.Pattern compiled = JsonPatterns.compile(pattern);
+        return text -> compiled.matcher(text).find();
+    }
+
+    void requireFit(JsonNode record) {
+        ExecutionContext context = new Counting(schema.createExecutionContext().getExecutionConfig());
+        schema.validate(context, record);
+        context.getErrors().stream().findFirst().ifPresent(error -> {
+            String path = error.getInstanceLocation().toString().replaceFirst("^\\$\\.?", "");
+            throw UnfitRecordException.at(path, "does not fit: " + error.getMessage());
+        });
+    }
+
+    private static final class Counting extends ExecutionContext {
+        private int steps;
+
+        Counting(ExecutionConfig config) {
+            super(config);
+        }
+
+        /** The library calls this for each keyword that it evaluates. */
+        @Override
+        public void evaluationPathAddLast(String keyword) {
+            count(1);
+            super.evaluationPathAddLast(keyword);
+        }
+
+        @Override
+        public void addError(com.networknt.schema.Error error) {
+            count(STEPS_OF_ERROR);
+            super.addError(error);
+        }
+
+        private void count(int more) {
+            steps += more;
+            if (steps > STEPS_MAX || getEvaluationSchema().size() > DEPTH_MAX) {
+                throw new UnfitRecordException("checking it takes too many steps, or is nested too deep");
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package barnabas.format;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.TypeRegistry;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Walks through a Protobuf record BEFORE the library parses it (rule R21). Two bytes of a record can become hundreds on the
+ * heap, and the library has no limit for an {@code Any} within an {@code Any}.
+ */
+final class ProtobufRecordSize {
+    private static final String ANY = "google.protobuf.Any";
+
+    /** About 8 MiB of the heap. */
+    private static final int WEIGHT_MAX = 400_000;
+
+    /** A number in a packed field has the weight 1. */
+    private static final int WEIGHT_OF_FIELD = 5;
+
+    private final TypeRegistry types;
+    private long weight;
+
+    ProtobufRecordSize(TypeRegistry types) {
+        this.types = types;
+    }
+
+    void requireWithinLimits(Descriptor type, ByteBuffer record) throws IOException {
+        walk(type, UnsafeByteOperations.unsafeWrap(record), 1);
+    }
+
+    private void walk(Descriptor type, ByteString message, int depth) throws IOException {
+        if (depth > JsonText.NESTING_MAX) {
+            throw new UnfitRecordException(JsonOutput.TOO_DEEP);
+        }
+        add(WEIGHT_OF_FIELD + type.toProto().getOneofDeclCount());
+        CodedInputStream fields = message.newCodedInput();
+        fields.enableAliasing(true);
+        for (int tag = fields.readTag(); tag != 0; tag = fields.readTag()) {
+            add(WEIGHT_OF_FIELD);
+            FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+            if (WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_START_GROUP) {
+                throw new UnfitRecordException("it has a group");
+            } else if (field == null || WireFormat.getTagWireType(tag) != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+                fields.skipField(tag);
+            } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+                walk(field.getMessageType(), fields.readBytes(), depth + 1);
+            } else {
+                int bytes = fields.readBytes().size();
+                add(field.isPackable() ? bytes / bytesOfNumber(field) : 0);
+            }
+        }
+        if (type.getFullName().equals(ANY)) {
+            Any any = Any.parseFrom(message);
+            // Each level of Any gets its own copy of the bytes.
+            add(message.size() / 20);
+            Descriptor held = any.getTypeUrl().isEmpty() ? null : types.getDescriptorForTypeUrl(any.getTypeUrl());
+            if (held != null) {
+                walk(held, any.getValue(), depth + 1);
+            }
+        }
+    }
+
+    private static int bytesOfNumber(FieldDescriptor field) {
+        return switch (field.getLiteType().getWireType()) {
+            case WireFormat.WIRETYPE_FIXED64 -> Long.BYTES;
+            case WireFormat.WIRETYPE_FIXED32 -> Integer.BYTES;
+            default -> 1;
+        };
+    }
+
+    private void add(long more) {
+        weight += more;
+        if (weight > WEIGHT_MAX) {
+            throw new UnfitRecordException("it has too many fields");
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package barnabas.format;
+
+import barnabas.schema.Analysis;
+import barnabas.schema.Schema;
+import java.util.Base64;
+import java.util.stream.Stream;
+
+/** A linked Protobuf file, from its text or from its descriptor (rule R14). */
+final class ProtobufSchema implements ParsedSchema {
+    private final Analysis.Resolved resolved;
+    private final ProtobufFiles.Linked linked;
+    private final int declarations;
+
+    ProtobufSchema(Analysis.Resolved resolved) {
+        ProtobufFiles files = new ProtobufFiles(resolved.dependencies());
+        this.resolved = resolved;
+        this.linked = files.link(ProtobufFiles.UNNAMED, resolved.schema());
+        this.declarations = files.declarations();
+    }
+
+    @Override
+    public void requireValid() {
+        linked.optionFault().ifPresent(fault -> {
+            throw ProtobufFiles.invalid(fault);
+        });
+        ProtobufValidity.require(linked.file());
+    }
+
+    @Override
+    public String canonicalText() {
+        return ProtobufPrinter.print(linked.file());
+    }
+
+    @Override
+    public String normalText() {
+        return ProtobufPrinter.printNormalForm(linked.file());
+    }
+
+    @Override
+    public ProtobufSchema inNormalForm() {
+        return new ProtobufSchema(
+                new Analysis.Resolved(resolved.schema().withText(normalText()), resolved.dependencies()));
+    }
+
+    /** The form that has come is kept as it is, with its comments, and the other form is added. */
+    @Override
+    public Schema toStore(Schema sent, Analysis.Form form) {
+        String source = resolved.schema().text();
+        return ProtobufFiles.isDescriptor(source)
+                ? sent.withForms(canonicalText(), source)
+                : sent.withForms(
+                        source,
+                        Base64.getEncoder()
+                                .encodeToString(linked.file().toProto().toByteArray()));
+    }
+
+    @Override
+    public long weight() {
+        return declarations;
+    }
+
+    @Override
+    public Stream<String> whyCannotRead(ParsedSchema writer) {
+        return ProtobufComparison.causes(linked.file(), ((ProtobufSchema) writer).linked.file()).stream();
+    }
+
+    @Override
+    public RecordCodec codec() {
+        return new ProtobufCodec(linked.file());
+    }
+}

@@ -1,0 +1,83 @@
+package barnabas.format;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
+import java.util.List;
+import java.util.Set;
+
+/** Finds what {@code protoc} refuses although Java's library links it. Clients in other languages could not load such a schema. */
+final class ProtobufValidity {
+    static final int NUMBER_MAX = (1 << 29) - 1;
+
+    /** Protobuf keeps these numbers for itself. */
+    private static final int FIRST_INTERNAL = 19_000;
+
+    private static final int LAST_INTERNAL = 19_999;
+
+    private static final Set<FieldDescriptor.JavaType> KEYS_OF_MAPS = Set.of(
+            FieldDescriptor.JavaType.INT,
+            FieldDescriptor.JavaType.LONG,
+            FieldDescriptor.JavaType.BOOLEAN,
+            FieldDescriptor.JavaType.STRING);
+
+    private ProtobufValidity() {}
+
+    /** Throws a {@link SchemaRefusal} that names the declaration. */
+    static void require(FileDescriptor file) {
+        file.getEnumTypes().forEach(ProtobufValidity::requireValid);
+        for (Descriptor message : ProtobufFiles.messagesOf(file)) {
+            message.getEnumTypes().forEach(ProtobufValidity::requireValid);
+            message.getFields().forEach(ProtobufValidity::requireValid);
+        }
+    }
+
+    private static void requireValid(FieldDescriptor field) {
+        Descriptor message = field.getContainingType();
+        int number = field.getNumber();
+        refuseIf(
+                number > NUMBER_MAX || (number >= FIRST_INTERNAL && number <= LAST_INTERNAL),
+                field,
+                "has a number that Protobuf does not allow");
+        refuseIf(
+                message.isReservedNumber(number) || message.isReservedName(field.getName()),
+                field,
+                "has a number or a name that is reserved");
+        refuseIf(
+                field.hasDefaultValue() && ProtobufPrinter.isProto3(field.getFile()),
+                field,
+                "has a default, which proto3 does not allow");
+        refuseIf(
+                ProtobufPrinter.isMap(field)
+                        && !KEYS_OF_MAPS.contains(
+                                field.getMessageType().getFields().get(0).getJavaType()),
+                field,
+                "is a map whose keys are no integers, strings or booleans");
+    }
+
+    private static void requireValid(EnumDescriptor type) {
+        List<EnumValueDescriptor> values = type.getValues();
+        refuseIf(
+                ProtobufPrinter.isProto3(type.getFile()) && values.get(0).getNumber() != 0,
+                type,
+                "has to begin with the value 0 in proto3");
+        refuseIf(
+                !type.toProto().getOptions().getAllowAlias()
+                        && values.stream()
+                                        .map(EnumValueDescriptor::getNumber)
+                                        .distinct()
+                                        .count()
+                                < values.size(),
+                type,
+                "has a number twice, and lacks the option allow_alias");
+    }
+
+    private static void refuseIf(boolean isWrong, GenericDescriptor declaration, String fault) {
+        if (isWrong) {
+            throw ProtobufFiles.invalid(declaration.getFullName() + " " + fault);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package barnabas.format;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between JSON and the bytes of a key or a value, for one schema. Each method throws an {@link UnfitRecordException}. */
+interface RecordCodec {
+    /** Why the bytes are refused when they end too early. */
+    String TOO_SHORT = "it ends too early";
+
+    /**
+     * @param indexes begins with what follows the schema's id: Protobuf's indexes of the message. Unless the id is in a header,
+     *     this is the same buffer as the payload
+     * @param json fails if the result gets too large or too deep
+     */
+    void decode(ByteBuffer indexes, ByteBuffer payload, JsonGenerator json) throws IOException;
+
+    /**
+     * Writes all that follows the schema's id.
+     *
+     * @param message for Protobuf the name of the message, or null for the first one
+     */
+    void encode(JsonNode json, @Nullable String message, OutputStream bytes) throws IOException;
+}

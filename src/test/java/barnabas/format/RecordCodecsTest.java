@@ -1,0 +1,281 @@
+package barnabas.format;
+
+import static barnabas.format.Schemas.proto3;
+import static barnabas.format.Schemas.withPrefix;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import barnabas.schema.SchemaId;
+import barnabas.schema.SchemaReference;
+import barnabas.schema.SchemaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.Any;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Rule R21: records become JSON, and JSON becomes records. */
+class RecordCodecsTest {
+    private final Schemas schemas = new Schemas();
+
+    private final int avro = schemas.add(
+            Schemas.of(
+                    SchemaType.AVRO,
+                    """
+            {'type':'record','name':'Order','fields':[
+              {'name':'id','type':'int'},
+              {'name':'note','type':['null','string'],'default':null},
+              {'name':'either','type':['int','long'],'default':1},
+              {'name':'day','type':{'type':'int','logicalType':'date'},'default':0},
+              {'name':'at','type':{'type':'long','logicalType':'timestamp-micros'},'default':-1},
+              {'name':'price','type':{'type':'bytes','logicalType':'decimal','precision':4,'scale':2},'default':'\\u0001'},
+              {'name':'lines','type':{'type':'array','items':['null',{'type':'record','name':'Line','fields':[
+                {'name':'size','type':{'type':'enum','name':'Size','symbols':['S','L']}}]}]},'default':[]}]}
+            """));
+
+    private final int protobuf = schemas.add(
+            proto3(
+                    "import 'google/protobuf/any.proto'; import 'google/protobuf/timestamp.proto';"
+                            + " message Order { int32 order_id = 1; repeated Line lines = 2; google.protobuf.Any more = 3;"
+                            + " google.protobuf.Timestamp at = 4; Order next = 5; }"
+                            + " message Line { map<string, bool> tags = 1; message Part { string name = 1; } int32 count = 2; }"));
+
+    private final int json = schemas.add(Schemas.of(
+                    SchemaType.JSON,
+                    "{'type':'object','required':['id'],'additionalProperties':false,'properties':{'id':{'type':'number'},'home':{'$ref':'address.json'}}}")
+            .withReferences(List.of(new SchemaReference("address.json", "4", 1))));
+
+    RecordCodecsTest() {
+        schemas.add(Schemas.of(SchemaType.JSON, "{'properties':{'zip':{'type':'string','pattern':'^(\\\\d+)+$'}}}"));
+    }
+
+    private String roundTrip(int id, String text) {
+        return schemas.decode(schemas.encode(id, text)).json().replace('"', '\'');
+    }
+
+    @Test
+    void avroGetsItsDefaultsAndReadableLogicalTypes() {
+        String all =
+                "{'id':7,'note':'ä','either':{'long':2},'day':'2026-01-31','at':'2026-01-31T12:00:00.000001Z','price':-12.50,'lines':[null,{'size':'L'}]}";
+
+        assertThat(roundTrip(avro, all)).isEqualTo(all);
+        assertThat(roundTrip(avro, "{'id':7,'note':{'string':'x'}}"))
+                .isEqualTo(
+                        "{'id':7,'note':'x','either':{'int':1},'day':'1970-01-01','at':'1969-12-31T23:59:59.999999Z','price':0.01,'lines':[]}");
+    }
+
+    @Test
+    void protobufKeepsTheNamesOfItsSchemaAndOpensAnAny() {
+        String all =
+                "{'order_id':7,'more':{'@type':'type.googleapis.com/shop.Line.Part','name':'a<b'},'at':'2026-01-31T12:00:00Z'}";
+
+        assertThat(roundTrip(protobuf, all)).isEqualTo(all);
+        assertThat(schemas.encode(protobuf, "{'orderId':7}")).containsExactly(0, 0, 0, 0, 2, 0, 8, 7);
+    }
+
+    @Test
+    void aNestedMessageIsNamedByItsPositionBehindTheEntryOfAMap() {
+        byte[] part = schemas.encoder(protobuf, "Line.Part").encode("{\"name\":\"a\"}".getBytes(UTF_8));
+
+        assertThat(part).startsWith(0, 0, 0, 0, 2, 4, 2, 2);
+        assertThat(schemas.decode(part).json()).isEqualTo("{\"name\":\"a\"}");
+        assertThatThrownBy(() -> schemas.encoder(protobuf, "Bill").encode("{}".getBytes(UTF_8)))
+                .hasMessageContaining("no message 'Bill', only [shop.Order");
+    }
+
+    @Test
+    void jsonKeepsItsNumbersAndLosesItsLineBreaks() {
+        assertThat(roundTrip(json, "{'id': 1.10,\n'home': {'zip':'123'}}"))
+                .isEqualTo("{'id':1.10,'home':{'zip':'123'}}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+            1 | {}                                      | the field 'id' is missing, and has no default
+            1 | {'id':3000000000}                       | the field 'id' has to be of the type int, but is 3000000000
+            1 | {'id':1,'colour':1}                     | the field 'colour' is not in the schema
+            1 | {'id':1,'lines':[null,{'size':'XL'}]}   | the field 'lines[1].size' has to be one of [S, L]
+            1 | {'id':1,'price':1.234}                  | the field 'price' has to be a number of 4 digits at most, with 2
+            1 | {'id':1,'price':1e999999999}            | the field 'price' has to be a number
+            1 | {'id':1,'day':'yesterday'}              | the field 'day' has to be a date such as
+            1 | {'id':1,'id':2}                         | Duplicate field 'id'
+            1 | {'id':                                  | it is not JSON
+            1 | " "                                     | it is empty
+            2 | {'lines':[{},{'count':'many'}]}         | the field 'lines[1].count' does not fit
+            2 | {'next':{'colour':1}}                   | the field 'next.colour' is not in the schema
+            2 | {'at':'noon'}                           | the field 'at' does not fit
+            2 | []                                      | the record does not fit
+            3 | {}                                      | required property 'id' not found
+            3 | {'id':1,'colour':1}                     | 'colour'
+            3 | {'id':1,'home':{'zip':'11111111111111111111111111111111111111111111x'}} | the field 'home.zip' does not fit
+            """)
+    void jsonThatDoesNotFitIsRefusedWithItsField(int id, String text, String cause) {
+        assertThatThrownBy(() -> schemas.encode(id, text))
+                .isInstanceOf(UnfitRecordException.class)
+                .hasMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+            {'$ref':'file:///etc/passwd'}              | none of its references
+            {'$ref':'classpath:application.conf'}      | none of its references
+            {'$schema':'http://127.0.0.1:1/meta'}      | 127.0.0.1:1/meta
+            {'$ref':'#'}                               | too many steps
+            {'anyOf':[{'items':{'$ref':'#'},'maxItems':0},{'items':{'$ref':'#'},'minItems':2}]} | too many steps
+            """)
+    void aJsonSchemaCanNeitherFetchNorKeepTheCheckBusy(String schema, String cause) {
+        int id = schemas.add(Schemas.of(SchemaType.JSON, schema));
+
+        assertThatThrownBy(() -> schemas.encode(id, "[".repeat(60) + "]".repeat(60)))
+                .isInstanceOf(UnfitRecordException.class)
+                .hasMessageContaining(cause);
+    }
+
+    @Test
+    void aHeaderCanNameTheSchemaByItsGuid() {
+        UUID guid = schemas.byId(new SchemaId.Numeric(protobuf)).guid();
+        ConsumerRecord<byte[], byte[]> record = Schemas.record(new byte[] {16, 3});
+        record.headers()
+                .add(
+                        RecordDecoder.VALUE_HEADER,
+                        ByteBuffer.allocate(19)
+                                .put((byte) 1)
+                                .putLong(guid.getMostSignificantBits())
+                                .putLong(guid.getLeastSignificantBits())
+                                .put(new byte[] {2, 2})
+                                .array());
+
+        assertThat(schemas.decoder().decode(record).value())
+                .isEqualTo(new DecodedRecord.Part(new SchemaId.Guid(guid), "{\"count\":3}", null));
+    }
+
+    @Test
+    void textAndSmallNumbersNameNoSchema() {
+        assertThat(schemas.decode("hello".getBytes(UTF_8))).isNull();
+        assertThat(schemas.decode(ByteBuffer.allocate(8).putLong(7).array())).isNull();
+        assertThat(schemas.decode(new byte[0])).isNull();
+        assertThat(schemas.reads()).isZero();
+    }
+
+    @Test
+    void aMissingSchemaIsAskedForAgainOnlyAfterAWhile() {
+        AtomicLong nanos = new AtomicLong();
+        RecordDecoder decoder = new RecordDecoder(schemas, RecordDecoder.Limits.DEFAULT, nanos::get);
+        ConsumerRecord<byte[], byte[]> record = Schemas.record(withPrefix(5, new byte[] {2}));
+        assertThat(decoder.decode(record).value().failure()).isEqualTo("The schema 5 cannot be read. There is none.");
+        schemas.add(Schemas.of(SchemaType.AVRO, "'int'"));
+
+        assertThat(decoder.decode(record).value().json()).isNull();
+        nanos.addAndGet(Duration.ofSeconds(11).toNanos());
+        assertThat(decoder.decode(record).value().json()).isEqualTo("1");
+    }
+
+    @Test
+    void aDecoderKeepsOnlyAsManySchemasAsItsLimitAllows() {
+        RecordDecoder decoder = new RecordDecoder(schemas, new RecordDecoder.Limits(700, 1000), () -> 0);
+        for (int id : List.of(avro, avro, protobuf, avro)) {
+            decoder.decode(Schemas.record(withPrefix(id, new byte[1])));
+        }
+
+        assertThat(schemas.reads()).isEqualTo(3);
+    }
+
+    @Test
+    void hostileRecordsEndAtALimit() {
+        byte[] huge = {-2, -1, -1, -1, -1, -1, -1, -1, 1};
+        byte[] endless = new byte[100_000];
+        Arrays.fill(endless, (byte) 2);
+
+        assertThat(avroFailure("{'type':'array','items':'null'}", huge)).contains("more than 4194304 characters");
+        assertThat(avroFailure("'bytes'", huge)).contains("it ends too early");
+        assertThat(avroFailure("{'type':'fixed','name':'F','size':2000000000}", huge))
+                .contains("it ends too early");
+        assertThat(avroFailure("{'type':'record','name':'R','fields':[{'name':'r','type':['null','R']}]}", endless))
+                .contains("nesting depth");
+        assertThat(avroFailure("{'type':'record','name':'R','fields':[{'name':'r','type':'R'}]}", huge))
+                .contains("nesting depth");
+        assertThat(avroFailure("'int'", endless)).contains("99999 bytes are left");
+        assertThat(schemas.decode(withPrefix(json, "[".repeat(5000).getBytes(UTF_8)))
+                        .failure())
+                .contains("nesting depth");
+        assertThat(protobufFailure(ByteString.copyFromUtf8("\u0012\0".repeat(400_000))))
+                .contains("too many fields");
+    }
+
+    @Test
+    void anAnyWithinAnAnyEndsAtTheDepth() {
+        Any any = Any.getDefaultInstance();
+        for (int level = 0; level < 500; level++) {
+            any = Any.pack(any);
+        }
+        UnknownFieldSet order = UnknownFieldSet.newBuilder()
+                .addField(
+                        3,
+                        UnknownFieldSet.Field.newBuilder()
+                                .addLengthDelimited(any.toByteString())
+                                .build())
+                .build();
+
+        assertThat(protobufFailure(order.toByteString())).contains("nested more than 100 deep");
+    }
+
+    private String avroFailure(String schema, byte[] payload) {
+        return schemas.decode(withPrefix(schemas.add(Schemas.of(SchemaType.AVRO, schema)), payload))
+                .failure();
+    }
+
+    private String protobufFailure(ByteString payload) {
+        return schemas.decode(withPrefix(
+                        protobuf,
+                        ByteString.copyFrom(new byte[1]).concat(payload).toByteArray()))
+                .failure();
+    }
+
+    @Test
+    void aDamagedRecordBecomesJsonOrAReason() throws IOException {
+        List<byte[]> whole = List.of(
+                schemas.encode(avro, "{'id':7,'note':'text','lines':[{'size':'S'},null]}"),
+                schemas.encode(
+                        protobuf,
+                        "{'lines':[{'tags':{'a':true}}],'more':{'@type':'x/shop.Line'},'at':'2026-01-31T12:00:00Z'}"),
+                schemas.encode(json, "{'id':7,'home':{'zip':'1'}}"));
+        RecordDecoder decoder = schemas.decoder();
+        Random random = new Random(1);
+        int failures = 0;
+        for (int round = 0; round < 9000; round++) {
+            byte[] damaged = Arrays.copyOf(
+                    whole.get(round % 3), whole.get(round % 3).length + (round % 7 == 0 ? random.nextInt(9) - 4 : 0));
+            damaged[5 + random.nextInt(damaged.length - 5)] = (byte) random.nextInt();
+            DecodedRecord.Part part = decoder.decode(Schemas.record(damaged)).value();
+            if (part.json() == null) {
+                assertThat(part.failure())
+                        .startsWith("It cannot be decoded with the schema")
+                        .doesNotContain("Exception");
+                failures++;
+            } else {
+                assertThat(new ObjectMapper().readTree(part.json()).isObject()).isTrue();
+            }
+        }
+        assertThat(failures).isBetween(1000, 8500);
+    }
+}
