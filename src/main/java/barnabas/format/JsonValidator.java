@@ -1,6 +1,7 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.ExecutionConfig;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
@@ -9,6 +10,11 @@ import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.path.PathType;
 import com.networknt.schema.regex.RegularExpression;
+import com.networknt.schema.resource.InputStreamSource;
+import com.networknt.schema.resource.SchemaLoader;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 
 /** Checks records against a JSON Schema, in a limited number of steps. The library fetches nothing (rule R15). */
@@ -33,20 +39,32 @@ final class JsonValidator {
                 .build();
         // Confluent's serializers take this draft for a schema that names none.
         this.schema = SchemaRegistry.withDefaultDialect(
-                        SpecificationVersion.DRAFT_7, registry -> registry.schemaRegistryConfig(config)
-                                .schemas(address -> textAt(address, documents)))
+                        SpecificationVersion.DRAFT_7,
+                        registry -> registry.schemaRegistryConfig(config).schemaLoader(new OnlyReferences(documents)))
                 .getSchema(documents.root());
     }
 
-    /** Never returns null, with which the library would look for other sources. */
-    private static String textAt(String address, JsonDocuments documents) {
-        return documents.dependencies().stream()
-                .filter(each -> address.equals(each.name()) || address.endsWith("/" + each.name()))
-                .map(each -> each.schema().text())
-                .findFirst()
-                .or(() -> documents.documentAt(address).map(JsonNode::toString))
-                .orElseThrow(() -> new UnfitRecordException(
-                        "the schema needs '" + address + "', which is none of its references"));
+    /** The library's own loader would also read the class path. */
+    private static final class OnlyReferences extends SchemaLoader {
+        private final JsonDocuments documents;
+
+        OnlyReferences(JsonDocuments documents) {
+            super(List.of(), List.of());
+            this.documents = documents;
+        }
+
+        @Override
+        public InputStreamSource getSchemaResource(AbsoluteIri iri) {
+            String address = iri.toString();
+            String text = documents.dependencies().stream()
+                    .filter(each -> address.equals(each.name()) || address.endsWith("/" + each.name()))
+                    .map(each -> each.schema().text())
+                    .findFirst()
+                    .or(() -> documents.documentAt(address).map(JsonNode::toString))
+                    .orElseThrow(() -> new UnfitRecordException(
+                            "the schema needs '" + address + "', which is none of its references"));
+            return () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     /** Java's own patterns can take exponential time. */

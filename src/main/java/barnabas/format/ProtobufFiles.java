@@ -4,12 +4,22 @@ import barnabas.schema.Analysis;
 import barnabas.schema.Schema;
 import barnabas.schema.SchemaError;
 import barnabas.schema.SchemaRefusal;
+import com.google.protobuf.AnyProto;
+import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DurationProto;
+import com.google.protobuf.EmptyProto;
+import com.google.protobuf.FieldMaskProto;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.SourceContextProto;
+import com.google.protobuf.StructProto;
+import com.google.protobuf.TimestampProto;
+import com.google.protobuf.TypeProto;
+import com.google.protobuf.WrappersProto;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,10 +30,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Links the files of one Protobuf schema. An import names a reference or a built-in file, and nothing is fetched (rule R15). */
 final class ProtobufFiles {
@@ -33,17 +44,31 @@ final class ProtobufFiles {
     /** A text has no name of its own, and Confluent's clients know this one. */
     static final String UNNAMED = "default";
 
-    /** These are resources: in the jar of {@code protobuf-java}, or in this one. */
-    private static final Pattern BUILT_IN =
-            Pattern.compile("(google/protobuf|google/type|confluent|confluent/type)/\\w+\\.proto");
+    /**
+     * Custom options extend the messages of the library's own descriptors, so no other copy of these files will do. Other jars
+     * also have older texts of them.
+     */
+    private static final Map<String, FileDescriptor> COMPILED = Stream.of(
+                    AnyProto.getDescriptor(),
+                    ApiProto.getDescriptor(),
+                    DescriptorProtos.getDescriptor(),
+                    DurationProto.getDescriptor(),
+                    EmptyProto.getDescriptor(),
+                    FieldMaskProto.getDescriptor(),
+                    SourceContextProto.getDescriptor(),
+                    StructProto.getDescriptor(),
+                    TimestampProto.getDescriptor(),
+                    TypeProto.getDescriptor(),
+                    WrappersProto.getDescriptor())
+            .collect(Collectors.toMap(FileDescriptor::getName, file -> file));
+
+    /** The other built-in files. */
+    private static final Pattern RESOURCES = Pattern.compile("(google/type|confluent|confluent/type)/\\w+\\.proto");
 
     /** No text of a schema has only these characters. */
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
 
-    /** Custom options extend the messages of the library's own descriptor, so no other copy of it will do. */
-    private final Map<String, FileDescriptor> linked =
-            new HashMap<>(Map.of(DescriptorProtos.getDescriptor().getName(), DescriptorProtos.getDescriptor()));
-
+    private final Map<String, FileDescriptor> linked = new HashMap<>(COMPILED);
     private final ProtobufLimits limits = new ProtobufLimits();
 
     /** @param optionFault what is wrong with an option that was left out */
@@ -52,7 +77,7 @@ final class ProtobufFiles {
     /** @param dependencies each after those that it imports */
     ProtobufFiles(List<Analysis.Dependency> dependencies) {
         for (Analysis.Dependency dependency : dependencies) {
-            if (!dependency.name().equals(DescriptorProtos.getDescriptor().getName())) {
+            if (!COMPILED.containsKey(dependency.name())) {
                 linked.put(
                         dependency.name(),
                         link(dependency.name(), dependency.schema()).file());
@@ -65,15 +90,19 @@ final class ProtobufFiles {
         return BASE64.matcher(sent).matches();
     }
 
+    /** A client's descriptor counts as its print, so that it cannot mean anything else than the text with the same id. */
     Linked link(String name, Schema schema) {
-        return link(name, Objects.requireNonNullElse(schema.descriptor(), schema.text()));
+        if (schema.descriptor() != null) {
+            return new Linked(build(name, decode(schema.descriptor()), limits), Optional.empty());
+        }
+        String sent = schema.text();
+        return link(
+                name,
+                isDescriptor(sent) ? ProtobufPrinter.print(build(name, decode(sent), new ProtobufLimits())) : sent);
     }
 
-    private Linked link(String name, String source) {
-        if (isDescriptor(source)) {
-            return new Linked(build(withinLimits(name, decode(source))), Optional.empty());
-        }
-        FileDescriptor first = build(withinLimits(name, ProtobufText.parse(source)));
+    private Linked link(String name, String text) {
+        FileDescriptor first = build(name, ProtobufText.parse(text), limits);
         ProtobufOptions options = new ProtobufOptions(first);
         return new Linked(build(new ProtobufLinker(options).complete(first)), options.firstFault());
     }
@@ -86,12 +115,12 @@ final class ProtobufFiles {
         }
     }
 
-    private FileDescriptorProto withinLimits(String name, FileDescriptorProto file) {
-        limits.add(file);
+    private FileDescriptor build(String name, FileDescriptorProto file, ProtobufLimits counted) {
+        counted.add(file);
         if (!List.of("", "proto2", "proto3").contains(file.getSyntax())) {
             throw invalid(NO_EDITIONS);
         }
-        return file.toBuilder().setName(name).build();
+        return build(file.toBuilder().setName(name).build());
     }
 
     private FileDescriptor build(FileDescriptorProto file) {
@@ -116,7 +145,7 @@ final class ProtobufFiles {
 
     private static String builtIn(String name) {
         try (InputStream text =
-                BUILT_IN.matcher(name).matches() ? ProtobufFiles.class.getResourceAsStream("/" + name) : null) {
+                RESOURCES.matcher(name).matches() ? ProtobufFiles.class.getResourceAsStream("/" + name) : null) {
             if (text == null) {
                 throw invalid("it imports '" + name + "', which is not built in, and no reference has that name");
             }

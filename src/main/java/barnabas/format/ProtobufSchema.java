@@ -42,16 +42,13 @@ final class ProtobufSchema implements ParsedSchema {
                 new Analysis.Resolved(resolved.schema().withText(normalText()), resolved.dependencies()));
     }
 
-    /** The form that has come is kept as it is, with its comments, and the other form is added. */
+    /** A text is kept as it has come, with its comments. */
     @Override
     public Schema toStore(Schema sent, Analysis.Form form) {
         String source = resolved.schema().text();
-        return ProtobufFiles.isDescriptor(source)
-                ? sent.withForms(canonicalText(), source)
-                : sent.withForms(
-                        source,
-                        Base64.getEncoder()
-                                .encodeToString(linked.file().toProto().toByteArray()));
+        return sent.withForms(
+                ProtobufFiles.isDescriptor(source) ? canonicalText() : source,
+                Base64.getEncoder().encodeToString(linked.file().toProto().toByteArray()));
     }
 
     @Override

@@ -15,7 +15,10 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -68,7 +71,9 @@ class CompatibilityPropertyTest {
                         .write(record, EncoderFactory.get().directBinaryEncoder(bytes, null));
                 byte[] value = withPrefix(id, bytes.toByteArray());
 
-                assertThat(library.read(null, DecoderFactory.get().binaryDecoder(bytes.toByteArray(), null)))
+                // If Avro 1.12.2 knows how many bytes are left, it expects eight for each float that becomes a double.
+                InputStream ofUnknownLength = new BufferedInputStream(new ByteArrayInputStream(bytes.toByteArray()));
+                assertThat(library.read(null, DecoderFactory.get().directBinaryDecoder(ofUnknownLength, null)))
                         .isNotNull();
                 assertThat(schemas.encoder(id, null)
                                 .encode(schemas.decode(value).json().getBytes(UTF_8)))

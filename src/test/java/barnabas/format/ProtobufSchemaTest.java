@@ -21,11 +21,14 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.TypeProto;
+import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,14 +75,14 @@ class ProtobufSchemaTest {
     }
 
     @Test
-    void aTextAndItsDescriptorAreTheSameSchemaAndEachIsKeptAsItCame() throws IOException {
+    void aTextAndItsDescriptorAreTheSameSchema() throws IOException {
         Analysis.Result text = register(EVERYTHING);
         String sent =
                 base64(descriptorOf(text).toBuilder().setName("order.proto").build());
         Analysis.Result descriptor = register(sent);
 
         assertThat(text.schema().text()).contains("// Comments stay");
-        assertThat(descriptor.schema().descriptor()).isEqualTo(sent);
+        assertThat(descriptor.schema().descriptor()).isEqualTo(text.schema().descriptor());
         assertThat(descriptor.digests()).isEqualTo(text.digests());
         assertThat(descriptorOf(register(descriptor.schema().text()))).isEqualTo(descriptorOf(text));
         assertThat(descriptor.schema().text())
@@ -98,8 +101,7 @@ class ProtobufSchemaTest {
                 StructProto.getDescriptor(),
                 TypeProto.getDescriptor(),
                 ApiProto.getDescriptor())) {
-            String text = new String(
-                    Any.class.getResourceAsStream("/" + compiled.getName()).readAllBytes(), UTF_8);
+            String text = textInTheLibrary(compiled.getName());
             Analysis.Result ours = analyse(alone(new Schema(SchemaType.PROTOBUF, text, List.of(), null)));
 
             assertThat(withoutJsonNames(descriptorOf(ours).toBuilder()
@@ -107,6 +109,13 @@ class ProtobufSchemaTest {
                             .build()))
                     .isEqualTo(withoutJsonNames(compiled.toProto()));
             assertThat(register(base64(compiled.toProto())).digests()).isEqualTo(ours.digests());
+        }
+    }
+
+    private static String textInTheLibrary(String name) throws IOException {
+        try (ZipFile jar = new ZipFile(new File(URI.create(
+                Any.class.getProtectionDomain().getCodeSource().getLocation().toString())))) {
+            return new String(jar.getInputStream(jar.getEntry(name)).readAllBytes(), UTF_8);
         }
     }
 

@@ -166,8 +166,8 @@ class ReadableRecordsTest {
         Document subject = page("/schemas/changed-value");
 
         assertThat(subject.select("#facts").text()).contains("level is FULL.", "The topic changed uses");
-        assertThat(subject.select("del").text()).isEqualTo("− string item = 1;");
-        assertThat(subject.select("ins").text()).isEqualTo("+ string name = 1; // <script>");
+        assertThat(subject.select("del").text()).isEqualTo("−   string item = 1;");
+        assertThat(subject.select("ins").text()).isEqualTo("+   string name = 1; // <script>");
         assertThat(page("/schemas/changed-value?version=1&against=").select("ins, del"))
                 .isEmpty();
         assertThat(api.get("/schemas/changed-value?version=x").status()).isEqualTo(404);

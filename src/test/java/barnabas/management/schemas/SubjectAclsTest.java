@@ -50,7 +50,7 @@ class SubjectAclsTest {
     static void createUsers() throws Exception {
         try (Admin admin = BROKER.clients().admin()) {
             ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
-            for (String user : List.of("producer", "consumer", "owner")) {
+            for (String user : List.of("producer", "consumer", "owner", "clerk")) {
                 admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user, scram, PASSWORD)))
                         .all()
                         .get();
@@ -58,7 +58,8 @@ class SubjectAclsTest {
             admin.createAcls(List.of(
                             allow("producer", AclOperation.WRITE),
                             allow("consumer", AclOperation.READ),
-                            allow("owner", AclOperation.ALL)))
+                            allow("owner", AclOperation.ALL),
+                            allow("clerk", AclOperation.ALL, "bills")))
                     .all()
                     .get();
         }
@@ -67,8 +68,12 @@ class SubjectAclsTest {
     }
 
     private static AclBinding allow(String user, AclOperation operation) {
+        return allow(user, operation, "orders");
+    }
+
+    private static AclBinding allow(String user, AclOperation operation, String topic) {
         return new AclBinding(
-                new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
+                new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
                 new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
     }
 
@@ -79,30 +84,28 @@ class SubjectAclsTest {
 
     @Test
     void theManagementPortDecodesAndEncodesOnlyWithSchemasThatTheUserMayRead() throws Exception {
-        BROKER.clients().createTopic("orders", 1, 1, Map.of());
+        BROKER.clients().createTopic("bills", 1, 1, Map.of());
         admin.post(
-                        "/subjects/orders-key/versions",
+                        "/subjects/bills-key/versions",
                         RegistryHttp.bodyWithReference(
                                 record("Key", AvroTexts.field("of", "Salary")), "Salary", "salaries-value"))
                 .ok();
         Function<String, RegistryHttp> api = user ->
                 BROKER.management().with("Content-Type", "application/json").as(user, PASSWORD);
         String body =
-                "{\"key\":\"{\\\"of\\\":{}}\",\"keySubject\":\"orders-key\",\"value\":\"{}\",\"valueSubject\":\"salaries-value\"}";
+                "{\"key\":\"{\\\"of\\\":{}}\",\"keySubject\":\"bills-key\",\"value\":\"{}\",\"valueSubject\":\"salaries-value\"}";
 
-        assertThat(api.apply("producer")
-                        .post("/api/topics/orders/messages", body)
-                        .status())
+        assertThat(api.apply("clerk").post("/api/topics/bills/messages", body).status())
                 .isEqualTo(403);
-        api.apply("admin").post("/api/topics/orders/messages", body).ok();
+        api.apply("admin").post("/api/topics/bills/messages", body).ok();
 
-        assertThat(api.apply("admin").get("/api/topics/orders/messages").ok().findValuesAsText("json"))
+        assertThat(api.apply("admin").get("/api/topics/bills/messages").ok().findValuesAsText("json"))
                 .containsExactly("{\"of\":{}}", "{}");
-        assertThat(api.apply("consumer").get("/api/topics/orders/messages").ok().findValuesAsText("failure"))
+        assertThat(api.apply("clerk").get("/api/topics/bills/messages").ok().findValuesAsText("failure"))
                 .hasSize(2)
                 .allSatisfy(failure -> assertThat(failure).contains("an ACL for DESCRIBE"));
-        assertThat(api.apply("consumer").get("/api/schemas").ok().findValuesAsText("name"))
-                .contains("orders-value")
+        assertThat(api.apply("clerk").get("/api/schemas").ok().findValuesAsText("name"))
+                .contains("bills-key")
                 .doesNotContain("salaries-value");
     }
 
