@@ -80,13 +80,13 @@ class ArchitectureTest {
 
     /** A broker must not load the libraries of schemas at its start. */
     @Test
-    void onlyFormatUsesAvro() {
+    void onlyFormatUsesTheLibrariesOfSchemas() {
         ArchRuleDefinition.noClasses()
                 .that()
                 .resideOutsideOfPackage("barnabas.format..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("org.apache.avro..")
+                .resideInAnyPackage("org.apache.avro..", "com.google.protobuf..", "com.squareup..", "com.networknt..")
                 .check(classes);
     }
 

@@ -72,7 +72,14 @@ final class ProtobufCodec implements RecordCodec {
         if (index < 0 || index >= messages.size()) {
             throw new UnfitRecordException("the schema has no message at the position " + index);
         }
-        return messages.get(index);
+        // Python counts the entries of maps among the nested messages, and JavaScript does not. No record is an entry.
+        return ProtobufFiles.isEntryOfMap(messages.get(index))
+                ? at(
+                        messages.stream()
+                                .filter(each -> !ProtobufFiles.isEntryOfMap(each))
+                                .toList(),
+                        index)
+                : messages.get(index);
     }
 
     @Override
@@ -150,7 +157,7 @@ final class ProtobufCodec implements RecordCodec {
 
     private Descriptor named(String name) {
         List<Descriptor> messages = ProtobufFiles.messagesOf(file).stream()
-                .filter(each -> !each.toProto().getOptions().getMapEntry())
+                .filter(each -> !ProtobufFiles.isEntryOfMap(each))
                 .toList();
         return messages.stream()
                 .filter(each ->

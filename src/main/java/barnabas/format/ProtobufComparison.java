@@ -45,7 +45,7 @@ final class ProtobufComparison {
                 .collect(Collectors.toMap(Descriptor::getFullName, message -> message));
         for (Descriptor written : ProtobufFiles.messagesOf(writer)) {
             Descriptor read = known.get(written.getFullName());
-            if (written.toProto().getOptions().getMapEntry()) {
+            if (ProtobufFiles.isEntryOfMap(written)) {
                 continue; // An entry has the name of its field, which may change.
             }
             if (read == null) {

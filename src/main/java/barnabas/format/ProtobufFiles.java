@@ -178,6 +178,10 @@ final class ProtobufFiles {
         }
     }
 
+    static boolean isEntryOfMap(Descriptor message) {
+        return message.toProto().getOptions().getMapEntry();
+    }
+
     /** The messages of a file, also the nested ones. */
     static List<Descriptor> messagesOf(FileDescriptor file) {
         List<Descriptor> messages = new ArrayList<>(file.getMessageTypes());

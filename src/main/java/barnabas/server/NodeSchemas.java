@@ -24,17 +24,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A broker's part in the schema registry. Each broker can be its coordinator, also one that does not serve its port. */
-record NodeSchemas(BrokerCore core, Visitors visitors) implements Capability {
+record NodeSchemas(BrokerCore core, Visitors visitors, RegistryApi registry) implements Capability {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSchemas.class);
 
-    RegistryApi registry() {
-        return new ClusterRegistry(
-                core.cluster(), core.metadata()::controller, core.system().executionContext());
+    NodeSchemas(BrokerCore core, Visitors visitors) {
+        this(
+                core,
+                visitors,
+                new ClusterRegistry(
+                        core.cluster(),
+                        core.metadata()::controller,
+                        core.system().executionContext(),
+                        Pools.schemaAnswers()));
     }
 
     @Override
     public List<Subject> subjects() {
-        return List.of(new SchemasApi(registry(), core.cluster(), core.system()));
+        return List.of(new SchemasApi(registry, core.cluster(), core.system()));
     }
 
     @Override
@@ -66,8 +72,7 @@ record NodeSchemas(BrokerCore core, Visitors visitors) implements Capability {
                 config.access().certificates(),
                 true);
         var settings = new HttpPort.Settings("schemas", address.host(), address.port(), access, visitors, config.tls());
-        var routes =
-                new RegistryRoutes(core.system(), registry(), core.metadata().auditLog());
+        var routes = new RegistryRoutes(core.system(), registry, core.metadata().auditLog());
         return List.of(HttpPort.bind(core.system(), settings, routes).thenApply(port -> {
             Endpoint bound = new Endpoint(address.host(), port.address().getPort());
             LOG.info("the schema registry is at {}://{}", config.tls() == null ? "http" : "https", bound);

@@ -37,6 +37,11 @@ final class Pools {
         return pool("barnabas-schemas-", 1);
     }
 
+    /** Builds the responses with the registry's answers. One with a large schema takes 10 MiB while it is built. */
+    static Executor schemaAnswers() {
+        return pool("barnabas-schema-answers-", 2);
+    }
+
     private static Executor pool(String name, int threads) {
         return pool(name, threads, new LinkedBlockingQueue<>());
     }

@@ -30,9 +30,10 @@ async function main() {
   await producer.connect()
   await producer.send({ topic, messages: [{ value: await serialize() }] })
 
-  const Deserializer = { avro: confluent.AvroDeserializer, json: confluent.JsonDeserializer, protobuf: confluent.ProtobufDeserializer }[topic]
+  const Deserializer = confluent[`${topic[0].toUpperCase()}${topic.slice(1)}Deserializer`]
   const deserializer = new Deserializer(registry(), VALUE, {})
-  const consumer = kafka.consumer({ groupId: `javascript-${topic}` })
+  const consumer = kafka.consumer({ groupId: `javascript-${process.pid}`, maxWaitTimeInMs: 100 })
+  consumer.on(consumer.events.CRASH, () => process.exit(1))
   await consumer.subscribe({ topic, fromBeginning: true })
   let left = Number(count)
   await consumer.run({

@@ -1,4 +1,4 @@
-"""Writes an order in one format, and prints the first orders of the topic as JSON, with confluent-kafka.
+"""Writes two orders in one format, and prints the first orders of the topic as JSON, with confluent-kafka.
 
 Arguments: brokers, the registry's URL, the format (also the topic), the folder of protoc's output, how many to print.
 The second order names its schema in a header.

@@ -90,6 +90,10 @@ class RecordCodecsTest {
         byte[] part = schemas.encoder(protobuf, "Line.Part").encode("{\"name\":\"a\"}".getBytes(UTF_8));
 
         assertThat(part).startsWith(0, 0, 0, 0, 2, 4, 2, 2);
+        assertThat(schemas.decode(new byte[] {0, 0, 0, 0, 2, 4, 2, 0, 10, 1, 'j'})
+                        .json())
+                .as("with the position that JavaScript writes")
+                .isEqualTo("{\"name\":\"j\"}");
         assertThat(schemas.decode(part).json()).isEqualTo("{\"name\":\"a\"}");
         assertThatThrownBy(() -> schemas.encoder(protobuf, "Bill").encode("{}".getBytes(UTF_8)))
                 .hasMessageContaining("no message 'Bill', only [shop.Order");

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +38,22 @@ public final class ClusterRegistry implements RegistryApi {
     private final ClusterView cluster;
     private final Supplier<@Nullable ControllerApi> controller;
     private final ExecutionContext executor;
+    private final Executor answers;
     private final BrokerService<SchemasResponder.Ask> service;
 
-    /** @param controller gives null until this broker has registered */
+    /**
+     * @param controller gives null until this broker has registered
+     * @param answers continues with each answer. Akka's futures would take as many threads as there are requests
+     */
     public ClusterRegistry(
-            ClusterView cluster, Supplier<@Nullable ControllerApi> controller, ExecutionContext executor) {
+            ClusterView cluster,
+            Supplier<@Nullable ControllerApi> controller,
+            ExecutionContext executor,
+            Executor answers) {
         this.cluster = cluster;
         this.controller = controller;
         this.executor = executor;
+        this.answers = answers;
         this.service = new BrokerService<>(cluster, SchemasResponder.NAME, FeatureLevel.SCHEMAS, ANSWER_MAX);
     }
 
@@ -70,7 +79,9 @@ public final class ClusterRegistry implements RegistryApi {
 
         void attempt() {
             askOnce(request)
-                    .whenComplete((response, failure) -> onResponse(response == null ? new Interrupted() : response));
+                    .whenCompleteAsync(
+                            (response, failure) -> onResponse(response == null ? new Interrupted() : response),
+                            answers);
         }
 
         private void onResponse(SchemaResponse response) {

@@ -7,11 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.format.AvroTexts;
+import barnabas.format.ProtobufTexts;
 import barnabas.it.BrokerProcess;
+import barnabas.it.Clients;
 import barnabas.management.schemas.RegistryHttp;
 import barnabas.testkit.process.LocalBroker;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +26,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +66,65 @@ class SmallHeapIT {
         assertThat(http.post("/subjects/beyond/versions", " ".repeat(5 << 20)).errorCode())
                 .isEqualTo(42209);
         assertThat(http.get("/subjects/beyond/versions").errorCode()).isEqualTo(40401);
+    }
+
+    @Test
+    void protobufIsRefusedBeyondItsLimitsAndComparedJustWithinThem() {
+        Function<String, String> body = text -> RegistryHttp.body(text, Map.of("schemaType", "PROTOBUF"));
+        Function<String, String> wide = type -> body.apply("syntax = \"proto3\"; message M {"
+                + IntStream.range(1, 18_000)
+                        .mapToObj(at -> type + " f" + at + "=" + at + ";")
+                        .collect(Collectors.joining())
+                + "}");
+
+        ProtobufTexts.beyondLimits().forEach((limit, text) -> assertThat(
+                        http.post("/subjects/proto/versions", body.apply(text)).errorCode())
+                .as(limit)
+                .isEqualTo(42209));
+        http.post("/subjects/proto/versions", wide.apply("int32")).ok();
+        assertThat(http.post("/subjects/proto/versions", wide.apply("bytes")).errorCode())
+                .isEqualTo(409);
+    }
+
+    /** Rule R21. Each Avro record has 14 bytes, and stands for endless JSON. Each Protobuf record has 39,000 messages. */
+    @Test
+    void readersOfHostileRecordsGetTheirAnswersAtTheSameTime() throws Exception {
+        int nulls = http.register("nulls", "{\"type\":\"array\",\"items\":\"null\"}")
+                .ok()
+                .path("id")
+                .asInt();
+        int tree = http.post(
+                        "/subjects/tree/versions",
+                        RegistryHttp.body("message M { repeated M m = 1; }", Map.of("schemaType", "PROTOBUF")))
+                .ok()
+                .path("id")
+                .asInt();
+        byte[] key = ByteBuffer.allocate(14)
+                .put((byte) 0)
+                .putInt(nulls)
+                .put(new byte[] {-2, -1, -1, -1, -1, -1, -1, -1, 1})
+                .array();
+        byte[] value = ByteBuffer.allocate(6 + 78_000)
+                .putInt(1, tree)
+                .put(6, "\n\0".repeat(39_000).getBytes(StandardCharsets.UTF_8))
+                .array();
+        Clients clients = Clients.of(BROKER);
+        clients.createTopic("hostile", 1, 1, Map.of());
+        try (Producer<byte[], byte[]> producer = clients.producer(Map.of())) {
+            IntStream.range(0, 20).forEach(number -> producer.send(new ProducerRecord<>("hostile", key, value)));
+        }
+        RegistryHttp api = new RegistryHttp(BROKER.management());
+        ExecutorService readers = Executors.newCachedThreadPool();
+        try {
+            List<Callable<RegistryHttp.Answer>> requests = Stream.of("", "", "", "", "/download", "/download")
+                    .<Callable<RegistryHttp.Answer>>map(route -> () -> api.get("/api/topics/hostile/messages" + route))
+                    .toList();
+            for (Future<RegistryHttp.Answer> answer : readers.invokeAll(requests)) {
+                assertThat(answer.get().text()).contains("its JSON has more than", "{},{},{}");
+            }
+        } finally {
+            readers.shutdownNow();
+        }
     }
 
     @Test
