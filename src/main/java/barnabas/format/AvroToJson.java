@@ -21,7 +21,8 @@ final class AvroToJson {
     private final JsonGenerator json;
 
     AvroToJson(ByteBuffer record, JsonGenerator json) {
-        this.rest = new ByteArrayInputStream(record.array(), record.position(), record.remaining());
+        this.rest =
+                new ByteArrayInputStream(record.array(), record.arrayOffset() + record.position(), record.remaining());
         this.avro = DecoderFactory.get().directBinaryDecoder(rest, null);
         this.json = json;
     }

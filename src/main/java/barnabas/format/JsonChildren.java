@@ -33,6 +33,7 @@ record JsonChildren(JsonConstraints outer, JsonNode writer) {
 
     Optional<String> whyNotItems() {
         int positions = Math.max(prefix(reader()).size(), prefix(writer).size());
+        outer.comparison().step(positions);
         // The last position stands for all further ones.
         List<Integer> all = IntStream.rangeClosed(0, positions).boxed().toList();
         return JsonComparison.first(
@@ -122,7 +123,8 @@ record JsonChildren(JsonConstraints outer, JsonNode writer) {
     }
 
     private boolean matches(String pattern, String name) {
-        outer.comparison().step(1 + JsonPatterns.instructions(pattern) * (1 + name.length() / 100) / 100);
+        outer.comparison()
+                .step(1 + (pattern.length() + JsonPatterns.instructions(pattern)) * (1 + name.length() / 100) / 100);
         return JsonPatterns.compile(pattern).matcher(name).find();
     }
 

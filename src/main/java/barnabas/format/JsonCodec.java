@@ -22,7 +22,8 @@ final class JsonCodec implements RecordCodec {
 
     @Override
     public void decode(ByteBuffer indexes, ByteBuffer payload, JsonGenerator json) throws IOException {
-        InputStream bytes = new ByteArrayInputStream(payload.array(), payload.position(), payload.remaining());
+        InputStream bytes = new ByteArrayInputStream(
+                payload.array(), payload.arrayOffset() + payload.position(), payload.remaining());
         JsonOutput.copy(new InputStreamReader(bytes, StandardCharsets.UTF_8), json);
     }
 

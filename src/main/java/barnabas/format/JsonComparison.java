@@ -44,6 +44,7 @@ final class JsonComparison {
 
     private final JsonComparison outermost;
     private @Nullable JsonComparison reversed;
+    private @Nullable Boolean hasEqualDocuments;
     private int steps;
     private int depth;
 
@@ -88,6 +89,14 @@ final class JsonComparison {
         return cause;
     }
 
+    boolean hasEqualDocuments() {
+        if (hasEqualDocuments == null) {
+            hasEqualDocuments = readers.root().equals(writers.root())
+                    && readers.dependencies().equals(writers.dependencies());
+        }
+        return hasEqualDocuments;
+    }
+
     /** Counts work, and throws at the limit. */
     void step(int count) {
         outermost.steps += count;
@@ -105,10 +114,13 @@ final class JsonComparison {
         while (!open.isEmpty()) {
             step(1);
             JsonNode schema = open.remove();
-            schemas.add(schema);
             if (schema.has("$ref")) {
                 open.add(writers.targetOf(schema));
             }
+            if (writers.isOnlyReference(schema)) {
+                continue;
+            }
+            schemas.add(schema);
             schema.path("allOf").forEach(open::add);
             Stream.of("anyOf", "oneOf").filter(schema::has).map(schema::get).forEach(choices::add);
         }
@@ -147,8 +159,11 @@ final class JsonComparison {
     private Optional<String> whyNotOfType(JsonNode reader, Written written, String type, String path) {
         outermost.depth++;
         step(stepsToRead(written));
-        Optional<String> cause = new JsonConstraints(this, reader, written.schemas(), path).whyNot(type);
-        if (cause.isEmpty() && COMBINATIONS.stream().anyMatch(reader::has)) {
+        boolean isOnlyReference = readers.isOnlyReference(reader);
+        Optional<String> cause = isOnlyReference
+                ? whyNotOfType(readers.targetOf(reader), written, type, path)
+                : new JsonConstraints(this, reader, written.schemas(), path).whyNot(type);
+        if (cause.isEmpty() && !isOnlyReference && COMBINATIONS.stream().anyMatch(reader::has)) {
             Function<JsonNode, Optional<String>> whyNotPart = part -> whyNotOfType(part, written, type, path);
             cause = (reader.has("$ref") ? whyNotPart.apply(readers.targetOf(reader)) : Optional.<String>empty())
                     .or(() -> first(reader.path("allOf"), whyNotPart))

@@ -237,14 +237,39 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
 
     private Optional<String> whyNotEqual() {
         // These keywords depend on each other, so all of them have to be equal in one of the writer's schemas.
-        Predicate<JsonNode> hasAllEqual = schema -> TO_BE_EQUAL.stream().allMatch(keyword -> isEqual(keyword, schema));
+        Predicate<JsonNode> hasAllEqual = schema ->
+                TO_BE_EQUAL.stream().allMatch(keyword -> isEqual(keyword, schema)) && evaluatesAsMuchAs(schema);
         return TO_BE_EQUAL.stream().filter(reader::has).findFirst().flatMap(keyword -> require(keyword, hasAllEqual));
+    }
+
+    /** What is left for {@code unevaluatedProperties} and {@code unevaluatedItems} depends on the other keywords. */
+    private boolean evaluatesAsMuchAs(JsonNode writer) {
+        if (!reader.has("unevaluatedProperties") && !reader.has("unevaluatedItems")) {
+            return true;
+        }
+        comparison.step(writer.path("properties").size()
+                + writer.path("patternProperties").size());
+        boolean hasAllNames = Stream.of("properties", "patternProperties")
+                .allMatch(keyword -> writer.path(keyword).propertyStream().allMatch(named -> reader.path(keyword)
+                        .has(named.getKey())));
+        boolean hasAllRests = Stream.of("additionalProperties", "items", "additionalItems", "prefixItems")
+                .filter(writer::has)
+                .allMatch(keyword -> reader.has(keyword)
+                        && (!writer.get(keyword).isArray()
+                                || reader.get(keyword).size()
+                                        >= writer.get(keyword).size()));
+        boolean combines = Stream.of("$ref", "allOf", "anyOf", "oneOf", "dependentSchemas", "if")
+                .anyMatch(writer::has);
+        return hasAllNames && hasAllRests && (!combines || comparison.hasEqualDocuments());
     }
 
     /** Equal texts can refer to different schemas, so schemas are equal if each accepts the other. */
     private boolean isEqual(String keyword, JsonNode writer) {
         JsonNode read = reader.path(keyword);
         JsonNode wrote = writer.path(keyword);
+        if (keyword.startsWith("$") && !read.isMissingNode() && !comparison.hasEqualDocuments()) {
+            return false; // What such a reference names is only known while a record is checked.
+        }
         boolean areSchemas = JsonKeywords.hasSchemas(keyword) && !read.isMissingNode() && !wrote.isMissingNode();
         return !areSchemas
                 ? read.equals(wrote)

@@ -136,6 +136,11 @@ final class JsonDocuments {
         return root;
     }
 
+    /** Up to draft 7, the keywords beside a {@code $ref} do not count. */
+    boolean isOnlyReference(JsonNode schema) {
+        return schema.has("$ref") && root.path("$schema").asText().contains("/draft-0");
+    }
+
     /** The schema with this {@code $id}. */
     Optional<JsonNode> documentAt(String address) {
         return Optional.ofNullable(byAddress.get(address));

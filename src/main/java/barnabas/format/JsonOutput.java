@@ -6,10 +6,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamWriteConstraints;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.Writer;
 
-/** Collects the JSON of a decoded record, and ends the decoding at the limits of rule R21. */
-final class JsonOutput extends Writer {
+/** Writes the JSON of a decoded record, and ends the decoding at the limits of rule R21. */
+final class JsonOutput {
     static final String TOO_DEEP = "it is nested more than " + JsonText.NESTING_MAX + " deep";
 
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -20,19 +19,18 @@ final class JsonOutput extends Writer {
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build();
 
-    private final StringBuilder text = new StringBuilder();
-    private final int charsMax;
+    private JsonOutput() {}
 
-    JsonOutput(int charsMax) {
-        this.charsMax = charsMax;
+    static LimitedText text(int charsMax) {
+        return new LimitedText(chars -> {
+            if (chars > charsMax) {
+                throw new UnfitRecordException("its JSON has more than " + charsMax + " characters");
+            }
+        });
     }
 
-    JsonGenerator generator() throws IOException {
-        return JSON.createGenerator(this);
-    }
-
-    JsonOutput withSameLimit() {
-        return new JsonOutput(charsMax);
+    static JsonGenerator generator(LimitedText target) throws IOException {
+        return JSON.createGenerator(target);
     }
 
     /** Leaves out white space and needless escapes. Numbers stay as they are written. */
@@ -51,24 +49,5 @@ final class JsonOutput extends Writer {
                 throw new UnfitRecordException("more follows after its JSON");
             }
         }
-    }
-
-    @Override
-    public void write(char[] chars, int offset, int length) {
-        if (length > charsMax - text.length()) {
-            throw new UnfitRecordException("its JSON has more than " + charsMax + " characters");
-        }
-        text.append(chars, offset, length);
-    }
-
-    @Override
-    public void flush() {}
-
-    @Override
-    public void close() {}
-
-    @Override
-    public String toString() {
-        return text.toString();
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.format;
 
 import barnabas.schema.SchemaError;
+import barnabas.schema.SchemaLimits;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Reads JSON that a user has sent, within the limits of rule R17. */
 public final class JsonText {
@@ -25,6 +27,11 @@ public final class JsonText {
 
     /** Each token becomes an object on the heap. A schema of the largest size has fewer. */
     private static final int TOKENS_MAX = 250_000;
+
+    /** Arithmetic would write out all the zeros of a number. */
+    private static final int EXPONENT_MAX = 1000;
+
+    private static final String HUGE_EXPONENT = "with an exponent beyond " + EXPONENT_MAX;
 
     private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
@@ -51,6 +58,9 @@ public final class JsonText {
             if (tree.isMissingNode()) {
                 throw SchemaError.INVALID_SCHEMA.because("The schema is empty.");
             }
+            if (hasValue(tree, JsonText::hasHugeExponent)) {
+                throw SchemaError.TOO_LARGE.because("The schema has a number " + HUGE_EXPONENT + ".");
+            }
             return tree;
         } catch (StreamConstraintsException beyondLimit) {
             throw SchemaError.TOO_LARGE.because("The schema is beyond a limit: " + limitOf(beyondLimit) + ".");
@@ -70,8 +80,20 @@ public final class JsonText {
                         .replaceFirst("^\uFEFF", ""));
         if (tree.isMissingNode()) {
             throw new UnfitRecordException("it is empty, and has to be JSON");
+        } else if (hasValue(tree, JsonText::hasHugeExponent)) {
+            throw new UnfitRecordException("it has a number " + HUGE_EXPONENT);
+        } else if (!SchemaLimits.isUnicode(tree.toString())) {
+            throw new UnfitRecordException("it has half of a Unicode surrogate pair");
         }
         return tree;
+    }
+
+    private static boolean hasValue(JsonNode json, Predicate<JsonNode> wanted) {
+        return wanted.test(json) || json.valueStream().anyMatch(inner -> hasValue(inner, wanted));
+    }
+
+    private static boolean hasHugeExponent(JsonNode value) {
+        return value.isBigDecimal() && Math.abs((long) value.decimalValue().scale()) > EXPONENT_MAX;
     }
 
     /** Throws if texts that are held at the same time have more tokens than one may have. */

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ final class JsonToAvro {
     private static final int STEPS_MAX = 1_000_000;
 
     private static final int BYTES_MAX = 16 << 20;
+    private static final List<Schema.Type> ROUNDING = List.of(Schema.Type.DOUBLE, Schema.Type.FLOAT);
     private static final Set<String> SPECIAL_NUMBERS = Set.of("NaN", "Infinity", "-Infinity");
 
     /** Is caught by nothing that tries the next branch of a union. */
@@ -141,6 +143,11 @@ final class JsonToAvro {
             if (json.isNull() == (type.getTypes().get(index).getType() == Schema.Type.NULL)) {
                 attempts.add(Map.entry(index, json));
             }
+        }
+        if (!place.inDefault()) {
+            // Any number fits these types, but may be rounded.
+            attempts.sort(Comparator.comparingInt(attempt ->
+                    ROUNDING.indexOf(type.getTypes().get(attempt.getKey()).getType())));
         }
         if (named != null) {
             // A map, or a record, can have a key with the name of the branch.

@@ -2,13 +2,10 @@ package barnabas.format;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
@@ -20,9 +17,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.common.utils.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +38,7 @@ final class ProtobufCodec implements RecordCodec {
     public void decode(ByteBuffer indexes, ByteBuffer payload, JsonGenerator json) throws IOException {
         Descriptor type = readIndexes(indexes);
         new ProtobufRecordSize(types).requireWithinLimits(type, payload.duplicate());
-        JsonOutput printed = ((JsonOutput) json.getOutputTarget()).withSameLimit();
+        LimitedText printed = ((LimitedText) json.getOutputTarget()).emptyWithSameLimit();
         JsonFormat.printer()
                 .usingTypeRegistry(types)
                 .preservingProtoFieldNames()
@@ -85,74 +79,9 @@ final class ProtobufCodec implements RecordCodec {
     @Override
     public void encode(JsonNode json, @Nullable String message, OutputStream bytes) throws IOException {
         Descriptor type = message == null ? at(file.getMessageTypes(), 0) : named(message);
-        DynamicMessage.Builder record = DynamicMessage.newBuilder(type);
-        try {
-            merge(json, record);
-        } catch (InvalidProtocolBufferException unfit) {
-            throw locate(json, type, "", unfit);
-        }
-        if (!record.isInitialized()) {
-            throw UnfitRecordException.at(record.findInitializationErrors().get(0), "is required, but missing");
-        }
+        Message record = new JsonToProtobuf(types).convert(json, type);
         writeIndexes(type, new DataOutputStream(bytes));
-        record.build().writeTo(bytes);
-    }
-
-    private void merge(JsonNode json, Message.Builder record) throws InvalidProtocolBufferException {
-        JsonFormat.parser().usingTypeRegistry(types).merge(json.toString(), record);
-    }
-
-    /** The library does not say which field it has refused, so each is tried alone. */
-    private UnfitRecordException locate(
-            JsonNode json, Descriptor type, String path, InvalidProtocolBufferException cause) {
-        boolean hasOwnJson = type.getFile().getPackage().equals("google.protobuf");
-        for (Map.Entry<String, JsonNode> given :
-                hasOwnJson ? Set.<Map.Entry<String, JsonNode>>of() : json.properties()) {
-            String inner = UnfitRecordException.pathOf(path, given.getKey());
-            Optional<FieldDescriptor> field = type.getFields().stream()
-                    .filter(each -> each.getName().equals(given.getKey())
-                            || each.getJsonName().equals(given.getKey()))
-                    .findFirst();
-            if (field.isEmpty()) {
-                return UnfitRecordException.at(inner, "is not in the schema");
-            }
-            Optional<InvalidProtocolBufferException> fault =
-                    faultOf(JsonNodeFactory.instance.objectNode().set(given.getKey(), given.getValue()), type);
-            if (fault.isPresent()) {
-                return locateIn(given.getValue(), field.get(), inner, fault.get());
-            }
-        }
-        return unfit(path, cause);
-    }
-
-    private UnfitRecordException locateIn(
-            JsonNode json, FieldDescriptor field, String path, InvalidProtocolBufferException cause) {
-        if (field.getType() != FieldDescriptor.Type.MESSAGE || field.isMapField()) {
-            return unfit(path, cause);
-        } else if (!field.isRepeated()) {
-            return locate(json, field.getMessageType(), path, cause);
-        }
-        for (int index = 0; json.isArray() && index < json.size(); index++) {
-            Optional<InvalidProtocolBufferException> fault = faultOf(json.get(index), field.getMessageType());
-            if (fault.isPresent()) {
-                return locate(json.get(index), field.getMessageType(), path + "[" + index + "]", fault.get());
-            }
-        }
-        return unfit(path, cause);
-    }
-
-    private Optional<InvalidProtocolBufferException> faultOf(JsonNode json, Descriptor type) {
-        try {
-            merge(json, DynamicMessage.newBuilder(type));
-            return Optional.empty();
-        } catch (InvalidProtocolBufferException unfit) {
-            return Optional.of(unfit);
-        }
-    }
-
-    private static UnfitRecordException unfit(String path, InvalidProtocolBufferException cause) {
-        return UnfitRecordException.at(
-                path, "does not fit: " + String.valueOf(cause.getMessage()).replaceFirst("\\.$", ""));
+        record.writeTo(bytes);
     }
 
     private Descriptor named(String name) {

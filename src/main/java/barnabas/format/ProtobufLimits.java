@@ -20,6 +20,12 @@ final class ProtobufLimits {
     /** Each word becomes an object on the heap. */
     private static final int WORDS_MAX = 200_000;
 
+    /** Wire copies the comments before a declaration for each further one. */
+    private static final int COMMENTS_MAX = 2000;
+
+    /** Full names and indentation can make a print hundreds of times as long as its descriptor. */
+    private static final int PRINTED_CHARS_MAX = 2 << 20;
+
     private int declarations;
 
     /** Wire's parser calls itself for each bracket. Comments and strings can have any brackets. */
@@ -27,46 +33,22 @@ final class ProtobufLimits {
         int depth = 0;
         int blocks = 0;
         int words = 0;
+        int comments = 0;
         for (int at = 0; at < text.length(); ) {
             char first = text.charAt(at);
-            int end = endOfToken(text, at);
+            int end = ProtobufTokens.endOf(text, at);
             depth += "{[<".indexOf(first) >= 0 ? 1 : 0;
             depth -= "}]>".indexOf(first) >= 0 && depth > 0 ? 1 : 0;
             blocks += first == '{' ? 1 : 0;
-            words += isInWord(first) || isQuote(first) ? 1 : 0;
+            words += ProtobufTokens.isInWord(first) || ProtobufTokens.isQuote(first) ? 1 : 0;
+            comments = first == '/' ? comments + 1 : ProtobufTokens.isInWord(first) ? 0 : comments;
+            require(comments <= COMMENTS_MAX, "has more than " + COMMENTS_MAX + " comments in a row");
             require(depth <= JsonText.NESTING_MAX, "is nested more than " + JsonText.NESTING_MAX + " deep");
             require(blocks <= BLOCKS_MAX, "has more than " + BLOCKS_MAX + " blocks in braces");
             require(words <= WORDS_MAX, "has more than " + WORDS_MAX + " words");
-            requireShortName(isInWord(first) ? end - at : 0);
+            requireShortName(ProtobufTokens.isInWord(first) ? end - at : 0);
             at = end;
         }
-    }
-
-    private static int endOfToken(String text, int at) {
-        char first = text.charAt(at);
-        int end = at + 1;
-        if (text.startsWith("//", at) || text.startsWith("/*", at)) {
-            String closing = text.charAt(at + 1) == '/' ? "\n" : "*/";
-            int found = text.indexOf(closing, at + 2);
-            return found < 0 ? text.length() : found + closing.length();
-        } else if (isQuote(first)) {
-            while (end < text.length() && text.charAt(end) != first) {
-                end += text.charAt(end) == '\\' ? 2 : 1;
-            }
-            return end + 1;
-        }
-        while (isInWord(first) && end < text.length() && isInWord(text.charAt(end))) {
-            end++;
-        }
-        return end;
-    }
-
-    private static boolean isQuote(char character) {
-        return character == '"' || character == '\'';
-    }
-
-    private static boolean isInWord(char character) {
-        return Character.isLetterOrDigit(character) || "_.-".indexOf(character) >= 0;
     }
 
     /** Counts the declarations of a further file. */
@@ -97,6 +79,10 @@ final class ProtobufLimits {
 
     int declarations() {
         return declarations;
+    }
+
+    static void requirePrintable(long chars) {
+        require(chars <= PRINTED_CHARS_MAX, "has more than " + PRINTED_CHARS_MAX + " characters with its full names");
     }
 
     private static void requireShortName(int chars) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -103,12 +104,17 @@ final class ProtobufOptions {
     /** Each option as {@code name = value}, in the order of their numbers. */
     List<String> print(Message options) {
         List<String> printed = new ArrayList<>();
-        withExtensions(options).getAllFields().forEach((field, value) -> {
+        long chars = 0;
+        for (Map.Entry<FieldDescriptor, Object> option :
+                withExtensions(options).getAllFields().entrySet()) {
+            FieldDescriptor field = option.getKey();
             String name = field.isExtension() ? "(" + field.getFullName() + ")" : field.getName();
-            for (Object one : field.isRepeated() ? (List<?>) value : List.of(value)) {
+            for (Object one : field.isRepeated() ? (List<?>) option.getValue() : List.of(option.getValue())) {
                 printed.add(name + " = " + print(field, one));
+                chars += printed.get(printed.size() - 1).length();
+                ProtobufLimits.requirePrintable(chars);
             }
-        });
+        }
         return printed;
     }
 
@@ -126,11 +132,13 @@ final class ProtobufOptions {
     static String print(FieldDescriptor field, Object value) {
         if (value instanceof String string) {
             return quote(string);
-        } else if (value instanceof Message message) {
-            return "{ " + PRINTER.printToString(message).strip() + " }";
         }
-        StringBuilder text = new StringBuilder();
+        LimitedText text = new LimitedText(ProtobufLimits::requirePrintable);
         try {
+            if (value instanceof Message message) {
+                PRINTER.print(message, text);
+                return "{ " + text.toString().strip() + " }";
+            }
             PRINTER.printFieldValue(field, value, text);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

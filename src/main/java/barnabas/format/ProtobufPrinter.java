@@ -235,5 +235,6 @@ final class ProtobufPrinter {
 
     private void line(String line) {
         text.append("  ".repeat(depth)).append(line).append('\n');
+        ProtobufLimits.requirePrintable(text.length());
     }
 }

@@ -10,6 +10,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Walks through a Protobuf record BEFORE the library parses it (rule R21). Two bytes of a record can become hundreds on the
@@ -23,6 +25,8 @@ final class ProtobufRecordSize {
 
     /** A number in a packed field has the weight 1. */
     private static final int WEIGHT_OF_FIELD = 5;
+
+    private static final int BYTES_PER_WEIGHT = 20;
 
     private final TypeRegistry types;
     private long weight;
@@ -42,6 +46,8 @@ final class ProtobufRecordSize {
         add(WEIGHT_OF_FIELD + type.toProto().getOneofDeclCount());
         CodedInputStream fields = message.newCodedInput();
         fields.enableAliasing(true);
+        // The library merges the occurrences of a message, so the type of an Any and its value can come apart.
+        Map<FieldDescriptor, ByteString> merged = new HashMap<>();
         for (int tag = fields.readTag(); tag != 0; tag = fields.readTag()) {
             add(WEIGHT_OF_FIELD);
             FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
@@ -49,22 +55,32 @@ final class ProtobufRecordSize {
                 throw new UnfitRecordException("it has a group");
             } else if (field == null || WireFormat.getTagWireType(tag) != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
                 fields.skipField(tag);
-            } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+            } else if (field.getType() == FieldDescriptor.Type.MESSAGE && field.isRepeated()) {
                 walk(field.getMessageType(), fields.readBytes(), depth + 1);
+            } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+                merged.merge(field, fields.readBytes(), this::concatenate);
             } else {
                 int bytes = fields.readBytes().size();
                 add(field.isPackable() ? bytes / bytesOfNumber(field) : 0);
             }
         }
+        for (Map.Entry<FieldDescriptor, ByteString> inner : merged.entrySet()) {
+            walk(inner.getKey().getMessageType(), inner.getValue(), depth + 1);
+        }
         if (type.getFullName().equals(ANY)) {
             Any any = Any.parseFrom(message);
             // Each level of Any gets its own copy of the bytes.
-            add(message.size() / 20);
+            add(message.size() / BYTES_PER_WEIGHT);
             Descriptor held = any.getTypeUrl().isEmpty() ? null : types.getDescriptorForTypeUrl(any.getTypeUrl());
             if (held != null) {
                 walk(held, any.getValue(), depth + 1);
             }
         }
+    }
+
+    private ByteString concatenate(ByteString first, ByteString second) {
+        add(((long) first.size() + second.size()) / BYTES_PER_WEIGHT);
+        return first.concat(second);
     }
 
     private static int bytesOfNumber(FieldDescriptor field) {

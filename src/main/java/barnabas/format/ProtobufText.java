@@ -10,7 +10,6 @@ import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.TextFormat;
 import com.squareup.wire.Syntax;
 import com.squareup.wire.schema.Field;
 import com.squareup.wire.schema.Location;
@@ -25,7 +24,6 @@ import com.squareup.wire.schema.internal.parser.ProtoParser;
 import com.squareup.wire.schema.internal.parser.ReservedElement;
 import com.squareup.wire.schema.internal.parser.ServiceElement;
 import com.squareup.wire.schema.internal.parser.TypeElement;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -67,7 +65,8 @@ final class ProtobufText {
         ProtobufLimits.requireParsable(text);
         ProtoFileElement file;
         try {
-            file = ProtoParser.Companion.parse(Location.get("the schema"), text.replaceFirst("^\uFEFF", ""));
+            file = ProtoParser.Companion.parse(
+                    Location.get("the schema"), ProtobufTokens.forWire(text.replaceFirst("^\uFEFF", "")));
         } catch (RuntimeException invalid) {
             throw ProtobufFiles.invalid(String.valueOf(invalid.getMessage())
                     .replaceAll("the schema:(\\d+):(\\d+)", "line $1, column $2")
@@ -77,7 +76,8 @@ final class ProtobufText {
     }
 
     private FileDescriptorProto file(ProtoFileElement file) {
-        FileDescriptorProto.Builder proto = FileDescriptorProto.newBuilder().addAllDependency(file.getImports());
+        FileDescriptorProto.Builder proto = FileDescriptorProto.newBuilder();
+        file.getImports().forEach(name -> proto.addDependency(ProtobufTokens.decoded(name)));
         if (isProto3) {
             proto.setSyntax("proto3");
         }
@@ -85,9 +85,9 @@ final class ProtobufText {
             proto.setPackage(file.getPackageName());
         }
         file.getPublicImports().forEach(name -> proto.addPublicDependency(proto.getDependencyCount())
-                .addDependency(name));
+                .addDependency(ProtobufTokens.decoded(name)));
         file.getWeakImports().forEach(name -> proto.addWeakDependency(proto.getDependencyCount())
-                .addDependency(name));
+                .addDependency(ProtobufTokens.decoded(name)));
         for (TypeElement type : file.getTypes()) {
             if (type instanceof MessageElement message) {
                 proto.addMessageType(message(message));
@@ -194,12 +194,10 @@ final class ProtobufText {
         String byDefault = field.getDefaultValue();
         if (byDefault != null) {
             proto.setDefaultValue(
-                    type.equals("bytes")
-                            ? TextFormat.escapeBytes(byDefault.getBytes(StandardCharsets.ISO_8859_1))
-                            : byDefault);
+                    type.equals("bytes") ? ProtobufTokens.escaped(byDefault) : ProtobufTokens.decoded(byDefault));
         }
         if (field.getJsonName() != null) {
-            proto.setJsonName(field.getJsonName());
+            proto.setJsonName(ProtobufTokens.decoded(field.getJsonName()));
         }
         return WrittenOptions.addTo(proto, field.getOptions());
     }
@@ -259,7 +257,7 @@ final class ProtobufText {
     private static List<String> names(ReservedElement reserved) {
         return reserved.getValues().stream()
                 .filter(String.class::isInstance)
-                .map(String.class::cast)
+                .map(name -> ProtobufTokens.decoded((String) name))
                 .toList();
     }
 

@@ -13,9 +13,11 @@ interface RecordCodec {
     String TOO_SHORT = "it ends too early";
 
     /**
+     * Writes the JSON of a payload.
+     *
      * @param indexes begins with what follows the schema's id: Protobuf's indexes of the message. Unless the id is in a header,
      *     this is the same buffer as the payload
-     * @param json fails if the result gets too large or too deep
+     * @param json writes to a {@link LimitedText}, and fails if the result gets too large or too deep
      */
     void decode(ByteBuffer indexes, ByteBuffer payload, JsonGenerator json) throws IOException;
 

@@ -29,6 +29,8 @@ public final class RecordDecoder {
     private static final int ENTRY_BYTES = 256;
 
     /**
+     * How much memory a decoder may take.
+     *
      * @param schemaBytes for the texts of all schemas that are kept parsed
      * @param jsonChars for one key or value
      */
@@ -72,9 +74,9 @@ public final class RecordDecoder {
         if (schema.codec() == null) {
             return new DecodedRecord.Part(prefix.id(), null, schema.failure());
         }
-        JsonOutput output = new JsonOutput(limits.jsonChars());
+        LimitedText output = JsonOutput.text(limits.jsonChars());
         try {
-            JsonGenerator json = output.generator();
+            JsonGenerator json = JsonOutput.generator(output);
             schema.codec().decode(prefix.indexes(), prefix.payload(), json);
             json.close();
             // JSON can spell half of a surrogate pair, which no output could carry.

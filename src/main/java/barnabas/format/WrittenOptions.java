@@ -52,7 +52,7 @@ final class WrittenOptions {
         } else if (value instanceof List<?> items) {
             return items.stream().map(WrittenOptions::text).collect(Collectors.joining(", ", "[", "]"));
         } else if (value instanceof String string) {
-            return ProtobufOptions.quote(string);
+            return '"' + ProtobufTokens.escaped(string) + '"';
         }
         throw ProtobufFiles.invalid("a name within the value of an option has dots");
     }

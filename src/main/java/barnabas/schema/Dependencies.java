@@ -16,7 +16,7 @@ public final class Dependencies {
         this.targets = targets;
     }
 
-    /** @param targets finds the schema that a reference names, or throws a {@link SchemaRefusal} */
+    /** {@code targets} finds the schema that a reference names, or throws a {@link SchemaRefusal}. */
     public static Analysis.Resolved resolve(Schema schema, Function<SchemaReference, Schema> targets) {
         Dependencies dependencies = new Dependencies(targets);
         dependencies.collect(schema);

@@ -57,7 +57,7 @@ public final class SchemaLimits {
         }
     }
 
-    private static boolean isUnicode(String text) {
+    public static boolean isUnicode(String text) {
         return text.codePoints().noneMatch(point -> Character.getType(point) == Character.SURROGATE);
     }
 }

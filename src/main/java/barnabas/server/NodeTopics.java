@@ -11,7 +11,7 @@ import barnabas.management.configs.ConfigsApi;
 import barnabas.management.emptying.EmptyingApi;
 import barnabas.management.http.Subject;
 import barnabas.management.messages.MessagesApi;
-import barnabas.management.schemas.RecordSchemas;
+import barnabas.management.schemas.RecordConversions;
 import barnabas.management.topics.TopicsApi;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ record NodeTopics(BrokerCore core, NodeBalancing balancing, NodeSchemas schemas,
                         core.replicas(),
                         gate,
                         core.meters(),
-                        new RecordSchemas(schemas.registry()),
+                        new RecordConversions(schemas.registry()),
                         core.system(),
                         core.blocking()),
                 new EmptyingApi(

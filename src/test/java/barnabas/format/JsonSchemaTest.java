@@ -70,6 +70,21 @@ class JsonSchemaTest {
         assertThat(whyCannotRead(narrow, narrow)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+            {'unevaluatedProperties':false}                        | {'unevaluatedProperties':false,'properties':{'b':{}}}
+            {'$dynamicRef':'#/$defs/a','$defs':{'a':{'const':1}}}  | {'$dynamicRef':'#/$defs/a','$defs':{'a':{}}}
+            {'maxLength':5} | {'$schema':'http://json-schema.org/draft-07/schema#','$ref':'#/$defs/s','maxLength':5,'$defs':{'s':{}}}
+            """)
+    void equalKeywordsDoNotMakeSchemasCompatibleIfTheyMeanSomethingElse(String reader, String writer) {
+        assertThat(whyCannotRead(reader, writer)).hasSize(1);
+        assertThat(whyCannotRead(writer, writer)).isEmpty();
+    }
+
     @Test
     void aPropertyCanBeAddedOnlyToAClosedObject() {
         String added = "{'properties':{'home':{'properties':{'zip':{'type':'integer'}}}}}";

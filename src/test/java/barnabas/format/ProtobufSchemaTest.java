@@ -136,6 +136,18 @@ class ProtobufSchemaTest {
     }
 
     @Test
+    void numbersAndStringsMeanWhatTheyMeanForProtoc() throws IOException {
+        DescriptorProto message = descriptorOf(
+                        register(
+                                "message M { optional string s = 010 [default = '\\303\\251é\\u00e9\\\\u00e9']; optional bytes b = 1 [default = '€']; }"))
+                .getMessageType(0);
+
+        assertThat(message.getField(0).getNumber()).isEqualTo(8);
+        assertThat(message.getField(0).getDefaultValue()).isEqualTo("ééé\\u00e9");
+        assertThat(message.getField(1).getDefaultValue()).isEqualTo("\\342\\202\\254");
+    }
+
+    @Test
     void theNormalFormSortsFieldsButKeepsThePositionsOfMessages() throws IOException {
         Schema sent = Schemas.of(SchemaType.PROTOBUF, EVERYTHING);
         Analysis.Result normal = SchemaAnalyser.analyse(new Analysis(alone(sent), Analysis.Form.NORMAL, null));

@@ -15,7 +15,10 @@ public final class ProtobufTexts {
                 "more than 100 deep", "message M { " + "map<bool,".repeat(50_000),
                 "blocks in braces", repeated(50_000, "message M%d{}"),
                 "words", "option (a) = [" + "1,".repeat(300_000) + "1];",
-                "full name", "package " + "p".repeat(400) + "; message " + "M".repeat(400) + " {}",
+                "comments in a row", "//a\n".repeat(200_000),
+                "characters with its full names",
+                        "message M {".repeat(95) + "reserved " + "'',".repeat(150_000) + "'';" + "}".repeat(95),
+                "full name of", "package " + "p".repeat(400) + "; message " + "M".repeat(400) + " {}",
                 "declarations", "enum E {" + repeated(40_000, "A%1$d=%1$d;") + "}");
     }
 

@@ -12,6 +12,7 @@ import barnabas.schema.SchemaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnknownFieldSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -116,7 +117,11 @@ class RecordCodecsTest {
             1 | {'id':1,'colour':1}                     | the field 'colour' is not in the schema
             1 | {'id':1,'lines':[null,{'size':'XL'}]}   | the field 'lines[1].size' has to be one of [S, L]
             1 | {'id':1,'price':1.234}                  | the field 'price' has to be a number of 4 digits at most, with 2
-            1 | {'id':1,'price':1e999999999}            | the field 'price' has to be a number
+            1 | {'id':1,'price':1e999}                  | the field 'price' has to be a number
+            3 | {'id':1e99999999}                       | an exponent beyond 1000
+            1 | {'id':1,'note':'\\ud800'}               | half of a Unicode surrogate pair
+            2 | {'at':'2026-02-31T00:00:00Z'}           | the field 'at'
+            2 | {'lines':[{'count':[1]}]}               | the field 'lines.count' cannot have an array
             1 | {'id':1,'day':'yesterday'}              | the field 'day' has to be a date such as
             1 | {'id':1,'id':2}                         | Duplicate field 'id'
             1 | {'id':                                  | it is not JSON
@@ -241,6 +246,38 @@ class RecordCodecsTest {
                 .build();
 
         assertThat(protobufFailure(order.toByteString())).contains("nested more than 100 deep");
+    }
+
+    @Test
+    void anAnyWhoseTypeAndValueComeApartIsMeasuredToo() throws IOException {
+        Any any = Any.getDefaultInstance();
+        for (int level = 0; level < 500; level++) {
+            any = Any.pack(any);
+        }
+        ByteString.Output order = ByteString.newOutput();
+        CodedOutputStream fields = CodedOutputStream.newInstance(order);
+        fields.writeMessage(3, any.toBuilder().clearValue().build());
+        fields.writeMessage(3, any.toBuilder().clearTypeUrl().build());
+        fields.flush();
+
+        assertThat(protobufFailure(order.toByteString())).contains("nested more than 100 deep");
+    }
+
+    @Test
+    void aNumberTakesTheBranchOfAUnionThatKeepsItExact() {
+        int id = schemas.add(Schemas.of(SchemaType.AVRO, "['null','float','double','long']"));
+
+        assertThat(roundTrip(id, "16777217")).isEqualTo("{'long':16777217}");
+        assertThat(roundTrip(id, "0.1")).isEqualTo("{'double':0.1}");
+    }
+
+    @Test
+    void countsThatFollowEachOtherInAPatternDoNotMultiply() {
+        int id =
+                schemas.add(Schemas.of(SchemaType.JSON, "{'pattern':'^([0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12})$'}"));
+        String uuid = "'" + new UUID(1, 2) + "'";
+
+        assertThat(roundTrip(id, uuid)).isEqualTo(uuid);
     }
 
     private String avroFailure(String schema, byte[] payload) {

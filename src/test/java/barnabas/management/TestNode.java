@@ -45,7 +45,7 @@ import barnabas.management.load.LoadApi;
 import barnabas.management.messages.MessagesApi;
 import barnabas.management.metrics.MetricsApi;
 import barnabas.management.metrics.QueueUsage;
-import barnabas.management.schemas.RecordSchemas;
+import barnabas.management.schemas.RecordConversions;
 import barnabas.management.schemas.SchemasApi;
 import barnabas.management.tiering.TieringApi;
 import barnabas.management.topics.TopicsApi;
@@ -191,7 +191,7 @@ public final class TestNode implements AutoCloseable {
                         replicas,
                         new ProduceGate(),
                         meters,
-                        new RecordSchemas(EMPTY_REGISTRY),
+                        new RecordConversions(EMPTY_REGISTRY),
                         system,
                         blocking),
                 new SchemasApi(EMPTY_REGISTRY, cluster, system),

@@ -7,7 +7,7 @@ import barnabas.cli.common.Progress;
 import barnabas.cli.common.Streams;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.TopicMetadata;
-import barnabas.cli.schema.RecordSchemaOptions;
+import barnabas.cli.schema.SchemasOption;
 import barnabas.client.AutoSubscription;
 import barnabas.client.Subscriptions;
 import barnabas.events.Printable;
@@ -99,7 +99,7 @@ public final class ConsumeCommand extends KafkaCommand {
     private Format format = Format.TEXT;
 
     @Mixin
-    private final RecordSchemaOptions schemas = new RecordSchemaOptions();
+    private final SchemasOption schemas = new SchemasOption();
 
     /** Null without {@code --schemas}. */
     private @Nullable RecordDecoder decoder;

@@ -2,7 +2,7 @@ package barnabas.cli.records;
 
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ConnectionOptions;
-import barnabas.cli.schema.RecordSchemaOptions;
+import barnabas.cli.schema.SchemasOption;
 import barnabas.events.Printable;
 import barnabas.format.RecordDecoder;
 import barnabas.format.RecordEncoder;
@@ -31,7 +31,7 @@ final class LineEncoding {
     }
 
     @Mixin
-    private final RecordSchemaOptions schemas = new RecordSchemaOptions();
+    private final SchemasOption schemas = new SchemasOption();
 
     @Option(
             names = "--subject",

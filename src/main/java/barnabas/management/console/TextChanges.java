@@ -16,7 +16,7 @@ public record TextChanges(List<Line> lines, boolean isTooLong) {
     /** The time of a comparison grows with the square of the lines. */
     static final int LINES_MAX = 5000;
 
-    /** @param kind "same", "added" or "removed" */
+    /** Its kind is "same", "added" or "removed". */
     public record Line(String kind, String text) {}
 
     static TextChanges between(String earlier, String text) {

@@ -71,7 +71,7 @@ record GivenRecord(JsonNode body) {
                 original == null || body.has("headers") ? headers(body.path("headers")) : original.headers());
     }
 
-    /** @see barnabas.management.schemas.RecordSchemas#encode */
+    /** Encodes the JSON of a part, which is "key" or "value". */
     interface Encoder {
         byte[] encode(String part, byte[] json, String subject, @Nullable String message);
     }

@@ -75,6 +75,11 @@ final class MessageReader {
         this.messages = new ClusterMessages(cluster);
     }
 
+    /** Threads that may wait for a schema. They do none of the storage's work. */
+    Executor blocking() {
+        return blocking;
+    }
+
     CompletionStage<MessageViews.Messages> read(TopicImage topic, MessagesQuery query, RecordDecoder decoder) {
         Chosen chosen = chosen(topic, query.partition());
         return logs(topic, chosen.led(), query.timeMs()).thenCompose(logs -> {

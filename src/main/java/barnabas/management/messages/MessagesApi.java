@@ -33,7 +33,7 @@ import barnabas.management.http.Refusal;
 import barnabas.management.http.StreamSlots;
 import barnabas.management.http.Subject;
 import barnabas.management.http.Visitor;
-import barnabas.management.schemas.RecordSchemas;
+import barnabas.management.schemas.RecordConversions;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import java.time.Duration;
@@ -71,8 +71,7 @@ public final class MessagesApi implements Subject {
 
     private final ClusterView cluster;
     private final MessageReader reader;
-    private final RecordSchemas schemas;
-    private final Executor blocking;
+    private final RecordConversions schemas;
     private final Semaphore readers = new Semaphore(READERS_MAX);
     private final StreamSlots tails;
     private final Downloads downloads;
@@ -84,12 +83,11 @@ public final class MessagesApi implements Subject {
             ReplicaDirectory replicas,
             ProduceGate gate,
             Meters meters,
-            RecordSchemas schemas,
+            RecordConversions schemas,
             ActorSystem<?> system,
             Executor blocking) {
         this.cluster = cluster;
         this.schemas = schemas;
-        this.blocking = blocking;
         this.reader = new MessageReader(cluster, system);
         this.tails = new StreamSlots(TAILS_MAX, system);
         this.downloads = new Downloads(reader, system);
@@ -220,7 +218,7 @@ public final class MessagesApi implements Subject {
         }
         GivenRecord.Encoder encoder =
                 (part, json, subject, message) -> schemas.encode(request, part, json, subject, message);
-        return asReader(() -> CompletableFuture.supplyAsync(() -> given.encode(record, encoder), blocking));
+        return asReader(() -> CompletableFuture.supplyAsync(() -> given.encode(record, encoder), reader.blocking()));
     }
 
     private CompletionStage<ProducerRecord<byte[], byte[]>> record(

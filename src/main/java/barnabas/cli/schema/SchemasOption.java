@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code barnabas consume} and {@code barnabas produce} find a schema registry. */
-public final class RecordSchemaOptions {
+public final class SchemasOption {
     private static final String SCHEMAS = "--schemas";
 
     @Option(

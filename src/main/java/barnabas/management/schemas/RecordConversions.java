@@ -11,7 +11,7 @@ import barnabas.schema.SchemaRefusal;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes and encodes records for the management port, with the permissions of each request (rule R21). Thread-safe. */
-public record RecordSchemas(RegistryApi registry) {
+public record RecordConversions(RegistryApi registry) {
     /** About a dozen readers can decode at once, and a parsed schema takes up to 30 times the memory of its text. */
     private static final RecordDecoder.Limits LIMITS = new RecordDecoder.Limits(
             Math.min(

@@ -1,0 +1,86 @@
+package barnabas.format;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.TextFormat;
+import java.math.BigInteger;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Splits the text of a Protobuf file into words, strings, comments and single characters. */
+final class ProtobufTokens {
+    private static final Pattern OCTAL = Pattern.compile("-?0[0-7]+");
+
+    /** An escaped backslash is matched too, so that it cannot begin another escape. */
+    private static final Pattern ESCAPE =
+            Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|U(00(?:0\\p{XDigit}|10)\\p{XDigit}{4})|.)");
+
+    private ProtobufTokens() {}
+
+    /**
+     * Rewrites what Wire reads otherwise than {@code protoc}. Octal numbers become decimal. In a string, each character then
+     * stands for one byte, whether it was an escape or a part of a character in UTF-8.
+     */
+    static String forWire(String text) {
+        StringBuilder rewritten = new StringBuilder();
+        for (int at = 0; at < text.length(); ) {
+            int end = Math.min(endOf(text, at), text.length());
+            String token = text.substring(at, end);
+            if (isQuote(token.charAt(0))) {
+                rewritten.append(ESCAPE.matcher(new String(token.getBytes(UTF_8), ISO_8859_1))
+                        .replaceAll(escape -> Matcher.quoteReplacement(inBytes(escape))));
+            } else {
+                rewritten.append(OCTAL.matcher(token).matches() ? new BigInteger(token, 8) : token);
+            }
+            at = end;
+        }
+        return rewritten.toString();
+    }
+
+    private static String inBytes(MatchResult escape) {
+        String digits = escape.group(1) == null ? escape.group(2) : escape.group(1);
+        return digits == null
+                ? escape.group()
+                : TextFormat.escapeBytes(
+                        Character.toString(Integer.parseInt(digits, 16)).getBytes(UTF_8));
+    }
+
+    /** A string that Wire has read, in the form of Protobuf's text format. */
+    static String escaped(String ofWire) {
+        return TextFormat.escapeBytes(ofWire.getBytes(ISO_8859_1));
+    }
+
+    /** A string that Wire has read, as text. */
+    static String decoded(String ofWire) {
+        return new String(ofWire.getBytes(ISO_8859_1), UTF_8);
+    }
+
+    static int endOf(String text, int at) {
+        char first = text.charAt(at);
+        int end = at + 1;
+        if (text.startsWith("//", at) || text.startsWith("/*", at)) {
+            String closing = text.charAt(at + 1) == '/' ? "\n" : "*/";
+            int found = text.indexOf(closing, at + 2);
+            return found < 0 ? text.length() : found + closing.length();
+        } else if (isQuote(first)) {
+            while (end < text.length() && text.charAt(end) != first) {
+                end += text.charAt(end) == '\\' ? 2 : 1;
+            }
+            return end + 1;
+        }
+        while (isInWord(first) && end < text.length() && isInWord(text.charAt(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    static boolean isQuote(char character) {
+        return character == '"' || character == '\'';
+    }
+
+    static boolean isInWord(char character) {
+        return Character.isLetterOrDigit(character) || "_.-".indexOf(character) >= 0;
+    }
+}
