@@ -306,9 +306,10 @@ class RegistryRoutesTest {
     /** Waits until the topic has no record with this key, and not even its tombstone. */
     private void awaitCompactionOf(String key) throws Exception {
         try (Admin admin = BROKER.clients().admin()) {
-            configure(admin, "segment.ms", "50").get();
             configure(admin, "delete.retention.ms", "0").get();
             configure(admin, "min.cleanable.dirty.ratio", "0").get();
+            // This comes last. A compaction with the default retention would keep the tombstones for a day.
+            configure(admin, "segment.ms", "50").get();
         }
         AtomicBoolean normalize = new AtomicBoolean();
         await().until(() -> {
