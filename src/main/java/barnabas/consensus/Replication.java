@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.Eras;
 import barnabas.model.Position;
 import java.util.Collection;
 import java.util.List;
@@ -117,11 +118,11 @@ final class Replication {
             sendReset(follower);
         } else if (follower.mode() == Progress.Mode.PROBING && !follower.hasPendingAppend()) {
             sendEmptyAppend(follower);
-        } else if (follower.canSendBatches(sendableEnd(), state.settings.windowBytes())) {
+        } else if (follower.canSendBatches(sendableEnd(follower), state.settings.windowBytes())) {
             follower.beganReadingBatches(state.nowMs(), state.log.highWatermark(), state.log.starts());
             state.sendBatches(new Output.SendBatches(
                     emptyAppend(follower),
-                    sendableEnd(),
+                    sendableEnd(follower),
                     state.settings.appendBytes(),
                     state.tombstonesRemovedBelow()));
         } else if (follower.mode() == Progress.Mode.STREAMING && needsEmptyAppend(follower, resendAt)) {
@@ -133,7 +134,10 @@ final class Replication {
     }
 
     /** M3: a leader that has just become the only voter must flush that change before the former voter gets it. */
-    private long sendableEnd() {
+    private long sendableEnd(Progress follower) {
+        if (Eras.isMirrored(state.term()) && !state.membership().contains(follower.replica())) {
+            return Math.min(state.log.highWatermark(), state.log.written()); // Y4: only voters have a tail
+        }
         return state.isOnlyVoter() && !state.log.membershipCommitted() ? state.log.flushed() : state.log.written();
     }
 
