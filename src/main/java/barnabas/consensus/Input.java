@@ -113,7 +113,7 @@ public sealed interface Input {
 
     /**
      * Asks the leader of a mirrored partition to append batches of the source (rule Y6). The leader ignores this unless it
-     * {@link RaftNode#copies}, in this epoch, and its log ends at this offset.
+     * {@link RaftNode#mayCopy}, in this epoch, and its log ends at this offset.
      *
      * @param offsetCounts how many offsets each batch covers
      */

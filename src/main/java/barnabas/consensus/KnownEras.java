@@ -22,7 +22,7 @@ final class KnownEras {
         entered = newest;
     }
 
-    boolean hasOneAfter(int epoch) {
+    boolean knowsEraAfter(int epoch) {
         return newest != null && newest.firstEpoch() > epoch;
     }
 

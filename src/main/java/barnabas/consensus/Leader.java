@@ -59,7 +59,7 @@ final class Leader extends Role {
         this.electedEnd = state.log.end();
         this.inheritedStarts =
                 state.rules.inheritedStarts(state.log.starts(), highestOfVotes).atMost(electedEnd);
-        this.replication = new Replication(state);
+        this.replication = new Replication(state, electedEnd);
         this.membershipChange = new MembershipChange(state);
     }
 
@@ -137,7 +137,7 @@ final class Leader extends Role {
 
     @Override
     Role onCopy(Input.Copy copy) {
-        if (copies()
+        if (mayCopy()
                 && copy.epoch() == state.term()
                 && state.rules.continuesCopy(copy.expectedEnd(), state.log.end())) {
             append(dataBatches(copy.offsetCounts()));
@@ -211,7 +211,7 @@ final class Leader extends Role {
     }
 
     RaftNode.Admission admission() {
-        if (Eras.isMirrored(state.term())) {
+        if (state.isInMirroredEpoch()) {
             return RaftNode.Admission.READ_ONLY;
         }
         return mayAppend() && state.rules.acceptsProducers(state.logNamesVoters())
@@ -219,8 +219,11 @@ final class Leader extends Role {
                 : RaftNode.Admission.PARKED;
     }
 
-    boolean copies() {
-        return state.rules.copiesIn(state.term()) && !state.eras.hasOneAfter(state.term()) && mayAppend();
+    boolean mayCopy() {
+        return state.rules.copiesIn(state.term())
+                && !state.logNamesVoters()
+                && !state.eras.knowsEraAfter(state.term())
+                && mayAppend();
     }
 
     boolean awaitsPromotionBatch() {
@@ -367,7 +370,7 @@ final class Leader extends Role {
         if (handOver != null) {
             return continueHandOver(handOver);
         }
-        return state.eras.hasOneAfter(state.term()) ? leaveEra() : this;
+        return state.eras.knowsEraAfter(state.term()) ? leaveEra() : this;
     }
 
     /** Y3: the next leader could not commit this one's tail without a further batch (rule Y4). */
@@ -433,7 +436,7 @@ final class Leader extends Role {
                 && state.rules.mayCommit(epoch, state.term(), membership.size())) {
             state.log.commitTo(flushedByMajority);
         }
-        if (Eras.isMirrored(state.term()) && state.log.highWatermark() < electedEnd) {
+        if (state.isInMirroredEpoch() && state.log.highWatermark() < electedEnd) {
             new InheritedTail(state, followers.values()).commit(matchOffsets(membership));
         }
         long[] starts = logStarts(membership);

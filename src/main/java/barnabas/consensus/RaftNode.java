@@ -276,9 +276,9 @@ public final class RaftNode {
     }
 
     /** Whether the replica would append batches of a mirror's source at this moment (rule Y6). */
-    public boolean copies(StepContext context) {
+    public boolean mayCopy(StepContext context) {
         state.beginStep(context);
-        return role instanceof Leader leader && leader.copies();
+        return role instanceof Leader leader && leader.mayCopy();
     }
 
     /** Whether the replica leads in a promoted epoch, and would accept {@link Input.Promote} at this moment (rule Y17). */

@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
 import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -112,6 +113,11 @@ final class ReplicaState {
     /** False for a mirrored partition until its promotion batch (rule Y2). */
     boolean logNamesVoters() {
         return log.newestMembership().size() > 0;
+    }
+
+    /** An ordinary partition that has used up its epochs stays ordinary (rule Y1). */
+    boolean isInMirroredEpoch() {
+        return Eras.isMirrored(term()) && !logNamesVoters();
     }
 
     /** The epoch in which this replica would stand for election (rule Y3). */

@@ -1,6 +1,5 @@
 package barnabas.consensus;
 
-import barnabas.model.Eras;
 import barnabas.model.Position;
 import java.util.Collection;
 import java.util.List;
@@ -12,8 +11,12 @@ import java.util.List;
 final class Replication {
     private final ReplicaState state;
 
-    Replication(ReplicaState state) {
+    /** The end of the leader's log at its election. */
+    private final long electedEnd;
+
+    Replication(ReplicaState state, long electedEnd) {
         this.state = state;
+        this.electedEnd = electedEnd;
     }
 
     void onAppendReply(Progress follower, Message.AppendReply reply) {
@@ -135,8 +138,11 @@ final class Replication {
 
     /** M3: a leader that has just become the only voter must flush that change before the former voter gets it. */
     private long sendableEnd(Progress follower) {
-        if (Eras.isMirrored(state.term()) && !state.membership().contains(follower.replica())) {
-            return Math.min(state.log.highWatermark(), state.log.written()); // Y4: only voters have a tail
+        if (state.isInMirroredEpoch() && !state.membership().contains(follower.replica())) {
+            // Y4: only voters have a tail. Until that is committed, the high watermark can lie within a batch.
+            return state.log.highWatermark() < electedEnd
+                    ? 0
+                    : Math.min(state.log.highWatermark(), state.log.written());
         }
         return state.isOnlyVoter() && !state.log.membershipCommitted() ? state.log.flushed() : state.log.written();
     }

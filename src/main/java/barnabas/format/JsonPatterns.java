@@ -16,7 +16,7 @@ final class JsonPatterns {
 
     /** A count, an escape, a class of characters, or any other character. */
     private static final Pattern TOKEN = Pattern.compile(
-            "(?s)\\{(?:\\d+,)?(\\d{1,9}),?}|\\\\Q.*?\\\\E|\\\\.|\\[\\^?]?(?:\\[:\\^?\\w+:]|\\\\.|[^]])*]|.");
+            "(?s)\\{(?:\\d+,)?(\\d{1,9}),?}|\\\\[xpP]\\{\\w*}|\\\\Q.*?\\\\E|\\\\.|\\[\\^?]?(?:\\[:\\^?\\w+:]|\\\\.|[^]])*]|.");
 
     private JsonPatterns() {}
 

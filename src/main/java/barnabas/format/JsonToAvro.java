@@ -132,7 +132,7 @@ final class JsonToAvro {
         return json.textValue().getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Takes the branch that the JSON names, else the first one that fits. */
+    /** Takes the branch that the JSON names, else the first one that fits. A number prefers a branch that keeps it as it is. */
     private void union(JsonNode json, Schema type, Place place) throws IOException {
         String name = json.isObject() && json.size() == 1 && !place.inDefault()
                 ? json.fieldNames().next()
@@ -144,10 +144,9 @@ final class JsonToAvro {
                 attempts.add(Map.entry(index, json));
             }
         }
-        if (!place.inDefault()) {
-            // Any number fits these types, but may be rounded.
-            attempts.sort(Comparator.comparingInt(attempt ->
-                    ROUNDING.indexOf(type.getTypes().get(attempt.getKey()).getType())));
+        if (json.isNumber() && !place.inDefault()) {
+            attempts.sort(Comparator.comparingInt(
+                    attempt -> rankForNumber(type.getTypes().get(attempt.getKey()))));
         }
         if (named != null) {
             // A map, or a record, can have a key with the name of the branch.
@@ -167,6 +166,11 @@ final class JsonToAvro {
             }
         }
         throw faults.size() == 1 || (named != null && !faults.isEmpty()) ? faults.get(0) : mismatch(json, type, place);
+    }
+
+    /** A floating-point type may round a number, and a time gives it another meaning. */
+    private static int rankForNumber(Schema branch) {
+        return AvroLogicalTypes.isTime(branch) ? ROUNDING.size() : ROUNDING.indexOf(branch.getType());
     }
 
     private void record(JsonNode json, Schema type, Place place) throws IOException {

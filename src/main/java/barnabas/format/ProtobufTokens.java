@@ -5,17 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.TextFormat;
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Splits the text of a Protobuf file into words, strings, comments and single characters. */
 final class ProtobufTokens {
     private static final Pattern OCTAL = Pattern.compile("-?0[0-7]+");
 
     /** An escaped backslash is matched too, so that it cannot begin another escape. */
-    private static final Pattern ESCAPE =
-            Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|U(00(?:0\\p{XDigit}|10)\\p{XDigit}{4})|.)");
+    private static final Pattern ESCAPE = Pattern.compile(
+            "(\\\\u[dD][89abAB]\\p{XDigit}{2}\\\\u\\p{XDigit}{4}|\\\\u\\p{XDigit}{4})|\\\\(?:U(00(?:0\\p{XDigit}|10)\\p{XDigit}{4})|.)");
 
     private ProtobufTokens() {}
 
@@ -40,11 +42,14 @@ final class ProtobufTokens {
     }
 
     private static String inBytes(MatchResult escape) {
-        String digits = escape.group(1) == null ? escape.group(2) : escape.group(1);
-        return digits == null
-                ? escape.group()
-                : TextFormat.escapeBytes(
-                        Character.toString(Integer.parseInt(digits, 16)).getBytes(UTF_8));
+        if (escape.group(1) == null && escape.group(2) == null) {
+            return escape.group();
+        }
+        // Two escapes can be the halves of one character.
+        String characters = Arrays.stream(escape.group().substring(2).split("\\\\u"))
+                .map(digits -> Character.toString(Integer.parseInt(digits, 16)))
+                .collect(Collectors.joining());
+        return TextFormat.escapeBytes(characters.getBytes(UTF_8));
     }
 
     /** A string that Wire has read, in the form of Protobuf's text format. */

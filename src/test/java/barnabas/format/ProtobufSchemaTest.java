@@ -139,11 +139,11 @@ class ProtobufSchemaTest {
     void numbersAndStringsMeanWhatTheyMeanForProtoc() throws IOException {
         DescriptorProto message = descriptorOf(
                         register(
-                                "message M { optional string s = 010 [default = '\\303\\251é\\u00e9\\\\u00e9']; optional bytes b = 1 [default = '€']; }"))
+                                "message M { optional string s = 010 [default = '\\303\\251é\\u00e9\\\\u00e9\\ud83d\\ude00\\U0001f600']; optional bytes b = 1 [default = '€']; }"))
                 .getMessageType(0);
 
         assertThat(message.getField(0).getNumber()).isEqualTo(8);
-        assertThat(message.getField(0).getDefaultValue()).isEqualTo("ééé\\u00e9");
+        assertThat(message.getField(0).getDefaultValue()).isEqualTo("ééé\\u00e9😀😀");
         assertThat(message.getField(1).getDefaultValue()).isEqualTo("\\342\\202\\254");
     }
 

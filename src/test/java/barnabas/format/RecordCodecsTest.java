@@ -265,7 +265,8 @@ class RecordCodecsTest {
 
     @Test
     void aNumberTakesTheBranchOfAUnionThatKeepsItExact() {
-        int id = schemas.add(Schemas.of(SchemaType.AVRO, "['null','float','double','long']"));
+        int id = schemas.add(
+                Schemas.of(SchemaType.AVRO, "['null',{'type':'int','logicalType':'date'},'float','double','long']"));
 
         assertThat(roundTrip(id, "16777217")).isEqualTo("{'long':16777217}");
         assertThat(roundTrip(id, "0.1")).isEqualTo("{'double':0.1}");
@@ -273,8 +274,8 @@ class RecordCodecsTest {
 
     @Test
     void countsThatFollowEachOtherInAPatternDoNotMultiply() {
-        int id =
-                schemas.add(Schemas.of(SchemaType.JSON, "{'pattern':'^([0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12})$'}"));
+        int id = schemas.add(Schemas.of(
+                SchemaType.JSON, "{'pattern':'^([0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12})\\\\x{10000}?$'}"));
         String uuid = "'" + new UUID(1, 2) + "'";
 
         assertThat(roundTrip(id, uuid)).isEqualTo(uuid);

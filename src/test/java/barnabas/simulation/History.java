@@ -143,7 +143,9 @@ final class History {
             if (entry.batch().nextOffset() > to) {
                 // Another replica's log start can lie within a batch, and can become this one's high watermark (rule
                 // M6).
-                covered = same(entry, committed.get(entry.batch().baseOffset())) && localStarts.contains(to)
+                covered = same(entry, committed.get(entry.batch().baseOffset()))
+                                && entry.batch().baseOffset() <= covered
+                                && localStarts.contains(to)
                         ? to
                         : covered;
                 break;
