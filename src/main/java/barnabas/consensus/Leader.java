@@ -1,10 +1,8 @@
 package barnabas.consensus;
 
-import barnabas.model.Eras;
 import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +47,6 @@ final class Leader extends Role {
 
     private @Nullable HandOver handOver;
 
-    /** Until then, this leader waits for its log to be committed before it leaves its era (rule Y3). */
-    private long leavesEraAtMs = Output.NO_WAKE;
-
     private Leader(ReplicaState state, Starts highestOfVotes) {
         super(state);
         this.electedMs = state.nowMs();
@@ -59,7 +54,7 @@ final class Leader extends Role {
         this.electedEnd = state.log.end();
         this.inheritedStarts =
                 state.rules.inheritedStarts(state.log.starts(), highestOfVotes).atMost(electedEnd);
-        this.replication = new Replication(state, electedEnd);
+        this.replication = new Replication(state);
         this.membershipChange = new MembershipChange(state);
     }
 
@@ -72,9 +67,7 @@ final class Leader extends Role {
         state.markSound();
         leader.syncFollowers();
         boolean allCommitted = state.log.highWatermark() == leader.electedEnd;
-        if (leader.writesOwnEntries()
-                && state.rules.writesLeaderChange(
-                        allCommitted, state.membership().size())) {
+        if (state.rules.writesLeaderChange(allCommitted, state.membership().size())) {
             leader.append(List.of(leader.controlBatch(Control.LEADER_CHANGE)));
         }
         return leader;
@@ -131,45 +124,14 @@ final class Leader extends Role {
         if (admission() != RaftNode.Admission.OPEN) {
             return this; // the lease has ended since the driver checked it
         }
-        append(dataBatches(propose.recordCounts()));
-        return this;
-    }
-
-    @Override
-    Role onCopy(Input.Copy copy) {
-        if (mayCopy()
-                && copy.epoch() == state.term()
-                && state.rules.continuesCopy(copy.expectedEnd(), state.log.end())) {
-            append(dataBatches(copy.offsetCounts()));
-        }
-        return this;
-    }
-
-    @Override
-    Role onPromote(Input.Promote promote) {
-        if (awaitsPromotionBatch()) {
-            if (promote.openTransactions() > 0) {
-                append(dataBatches(Collections.nCopies(promote.openTransactions(), 1)));
-            }
-            append(List.of(controlBatch(new Control.Voters(state.membership()))));
-        }
-        return this;
-    }
-
-    @Override
-    Role onNewEra() {
-        leavesEraAtMs = Math.min(leavesEraAtMs, state.nowMs() + state.settings.transferMs());
-        return this;
-    }
-
-    private List<Batch> dataBatches(List<Integer> offsetCounts) {
         List<Batch> batches = new ArrayList<>();
         long base = state.log.end();
-        for (int offsets : offsetCounts) {
-            batches.add(new Batch(state.term(), base, base + offsets, Control.DATA));
-            base += offsets;
+        for (int records : propose.recordCounts()) {
+            batches.add(new Batch(state.term(), base, base + records, Control.DATA));
+            base += records;
         }
-        return batches;
+        append(batches);
+        return this;
     }
 
     private Batch controlBatch(Control control) {
@@ -211,31 +173,10 @@ final class Leader extends Role {
     }
 
     RaftNode.Admission admission() {
-        if (state.isInMirroredEpoch()) {
-            return RaftNode.Admission.READ_ONLY;
+        if (handOver != null || !hasLease() || state.log.isChanging()) {
+            return RaftNode.Admission.PARKED;
         }
-        return mayAppend() && state.rules.acceptsProducers(state.logNamesVoters())
-                ? RaftNode.Admission.OPEN
-                : RaftNode.Admission.PARKED;
-    }
-
-    boolean mayCopy() {
-        return state.rules.copiesIn(state.term())
-                && !state.logNamesVoters()
-                && !state.eras.knowsEraAfter(state.term())
-                && mayAppend();
-    }
-
-    boolean awaitsPromotionBatch() {
-        return Eras.isPromoted(state.term()) && !state.logNamesVoters() && mayAppend();
-    }
-
-    private boolean mayAppend() {
-        return handOver == null && hasLease() && !state.log.isChanging();
-    }
-
-    private boolean writesOwnEntries() {
-        return state.rules.writesOwnEntries(state.logNamesVoters());
+        return RaftNode.Admission.OPEN;
     }
 
     boolean hasLease() {
@@ -367,19 +308,7 @@ final class Leader extends Role {
             state.wakeAt(Math.min(majorityMs + 2 * state.links().silenceTimeoutMs(), now + state.settings.staggerMs()));
         }
         replication.replicateTo(followers.values());
-        if (handOver != null) {
-            return continueHandOver(handOver);
-        }
-        return state.eras.knowsEraAfter(state.term()) ? leaveEra() : this;
-    }
-
-    /** Y3: the next leader could not commit this one's tail without a further batch (rule Y4). */
-    private Role leaveEra() {
-        if (state.log.highWatermark() < state.log.end() && state.nowMs() < leavesEraAtMs) {
-            state.wakeAt(leavesEraAtMs);
-            return this;
-        }
-        return standAgain();
+        return handOver == null ? this : continueHandOver(handOver);
     }
 
     private Role stepDown() {
@@ -436,9 +365,6 @@ final class Leader extends Role {
                 && state.rules.mayCommit(epoch, state.term(), membership.size())) {
             state.log.commitTo(flushedByMajority);
         }
-        if (state.isInMirroredEpoch() && state.log.highWatermark() < electedEnd) {
-            new InheritedTail(state, followers.values()).commit(matchOffsets(membership));
-        }
         long[] starts = logStarts(membership);
         state.advanceMajorityStart(
                 state.rules.recordedStart(logStart(state.recordedStarts()), Quorum.reachedByMajority(starts)));
@@ -493,7 +419,7 @@ final class Leader extends Role {
     }
 
     private void changeMembership() {
-        if (handOver != null || !writesOwnEntries() || !membershipChange.isNeeded()) {
+        if (handOver != null || !membershipChange.isNeeded()) {
             return;
         }
         boolean ownCommitted = state.isOnlyVoter() || (ownStart != UNKNOWN && state.log.highWatermark() > ownStart);
@@ -528,7 +454,7 @@ final class Leader extends Role {
             state.notice(Output.Notice.TRANSFER_FAILED);
             // T3: the target may still act on the TakeOver. In this epoch, that would violate the lease. In a new
             // epoch, the TakeOver is void.
-            return transfer.sent() ? standAgain() : this;
+            return transfer.sent() ? startElectionAfterFailedHandOver() : this;
         }
         boolean atEnd = target.match() == state.log.end() && state.log.flushed() == state.log.end();
         if (!transfer.sent() && state.rules.mayHandOver(atEnd, state.log.highWatermark() == state.log.end())) {
@@ -538,12 +464,7 @@ final class Leader extends Role {
         return this;
     }
 
-    /** Begins an election in which the followers vote at once, because their own leader asks. */
-    private Role standAgain() {
-        state.eras.enterNewest();
-        if (!state.logNamesVoters() && !state.mayStand()) {
-            return stepDown();
-        }
+    private Role startElectionAfterFailedHandOver() {
         state.withdrawLeadership(state.term());
         int epoch = state.term();
         return Candidate.startElection(state, epoch);

@@ -231,11 +231,6 @@ final class Progress {
         return match;
     }
 
-    /** The highest that the follower has reported in this session. */
-    long highWatermark() {
-        return highWatermark;
-    }
-
     long sentMs() {
         return sentMs;
     }

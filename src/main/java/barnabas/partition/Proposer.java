@@ -65,7 +65,7 @@ final class Proposer {
     private void proposeWaiting(boolean duringWrite) {
         while (requests.next() != null || requests.markers().areWaiting()) {
             switch (node.admission(outputs.context())) {
-                case CLOSED, READ_ONLY -> {
+                case CLOSED -> {
                     refuse();
                     return;
                 }
