@@ -111,6 +111,7 @@ class RoutePermissionsTest {
                         "GET /api/topic-defaults",
                         "GET /api/groups",
                         "GET /api/transactions",
+                        "GET /api/schemas",
                         "GET /api",
                         "GET /api/openapi.json");
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class SchemaRecordCodecTest {
     private static final Schema SCHEMA =
-            new Schema(SchemaType.AVRO, "\"A\"", List.of(new SchemaReference("A", "a", 2)), "{}");
+            new Schema(SchemaType.AVRO, "\"A\"", List.of(new SchemaReference("A", "a", 2)), "{}", "ZA==");
 
     /** Each kind of record, with its key and with its value as JSON. The names in there are the format on disk. */
     static Stream<Arguments> records() {
@@ -37,7 +37,7 @@ class SchemaRecordCodecTest {
                         new SchemaRecord.OfSchema(7, new StoredSchema(7, SCHEMA, new Digests("c", "n"))),
                         "schema/7",
                         "{'id':7,'schema':{'type':'AVRO','text':'\\'A\\'','references':[{'name':'A','subject':'a','version':2}],"
-                                + "'metadata':'{}'},'digests':{'canonical':'c','normal':'n'}}"),
+                                + "'metadata':'{}','descriptor':'ZA=='},'digests':{'canonical':'c','normal':'n'}}"),
                 arguments(new SchemaRecord.OfSchema(7, null), "schema/7", null),
                 arguments(
                         new SchemaRecord.OfVersion(new VersionKey("a/ö", 3), new Version("a/ö", 3, 7, true)),
