@@ -23,7 +23,7 @@ public final class SchemaRows {
 
     public static final Setting<Long> BYTES = ROWS.bytes("schemas.bytes", 0)
             .limits(Limits.atLeast(0L))
-            .doc("How much the registry holds. 0: an eighth of the heap, and at most 64 MiB.");
+            .doc("How much the registry holds. 0: a sixteenth of the heap, and at most 64 MiB.");
 
     private SchemaRows() {}
 

@@ -40,7 +40,7 @@ final class RegistryHandler {
 
     /** All requests without a response together (rule R5). A body takes a multiple of its size while it is parsed. */
     private static final int IN_FLIGHT_BYTES_MAX = (int) Math.max(
-            BODY_BYTES_MAX + (1L << 20), Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 16));
+            BODY_BYTES_MAX + (1L << 20), Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 32));
 
     private static final Duration BODY_WITHIN = Duration.ofSeconds(15);
 

@@ -232,13 +232,14 @@ record NodeConfigReader(Config node) {
         if (isEnabled) {
             requireGuarded(access, SchemaRows.HOST, SchemaRows.INSECURE);
         }
+        // A large text can take three times its bytes on the heap: two for each character, in whole regions of G1.
         long bytes = read(SchemaRows.BYTES);
         return new Schemas(
                 isEnabled ? address : null,
                 bytes == 0
                         ? Math.min(
                                 SCHEMA_BYTES_BY_DEFAULT_MAX,
-                                Runtime.getRuntime().maxMemory() / 8)
+                                Runtime.getRuntime().maxMemory() / 16)
                         : bytes);
     }
 
