@@ -37,7 +37,7 @@ final class Pools {
         return pool("barnabas-schemas-", 1);
     }
 
-    /** Builds the responses with the registry's answers. One with a large schema takes 10 MiB while it is built. */
+    /** Builds the responses with the registry's answers. One with a large schema takes some MiB. */
     static Executor schemaAnswers() {
         return pool("barnabas-schema-answers-", 2);
     }

@@ -8,13 +8,18 @@ import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.Route;
+import akka.util.ByteString;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +71,28 @@ public final class Json {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The same bytes as {@link #text}, in small arrays. A large text would need many times its size while it is built. */
+    public static ByteString inPieces(Object view) {
+        List<ByteString> pieces = new ArrayList<>();
+        OutputStream collector = new OutputStream() {
+            @Override
+            public void write(int one) {
+                pieces.add(ByteString.fromInts(one));
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                pieces.add(ByteString.fromArray(bytes, offset, length));
+            }
+        };
+        try {
+            MAPPER.writeValue(new OutputStreamWriter(collector, StandardCharsets.UTF_8), view);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return pieces.stream().reduce(ByteString.emptyByteString(), ByteString::concat);
     }
 
     public static String text(Object view) {

@@ -61,7 +61,7 @@ final class RegistryJson {
     }
 
     static HttpResponse ok(Object body) {
-        return text(Json.text(body));
+        return HttpResponse.create().withEntity(HttpEntities.create(CONTENT_TYPE, Json.inPieces(body)));
     }
 
     /** A response whose body is JSON already. */
@@ -71,7 +71,7 @@ final class RegistryJson {
 
     /** A list can be as large as the registry, so it is sent while it is read. If that fails, the response breaks off. */
     static HttpResponse array(Source<?, NotUsed> items) {
-        Source<ByteString, NotUsed> json = items.map(item -> ByteString.fromString(Json.text(item)))
+        Source<ByteString, NotUsed> json = items.map(item -> Json.inPieces(item))
                 .intersperse(ByteString.fromString("["), ByteString.fromString(","), ByteString.fromString("]"))
                 .groupedWeighted(CHUNK_BYTES, bytes -> (long) bytes.size())
                 .map(chunk -> chunk.stream()
@@ -95,7 +95,7 @@ final class RegistryJson {
                 && response.entity() instanceof HttpEntity.Strict body
                 && body.getContentType().equals(ContentTypes.APPLICATION_JSON)) {
             int status = response.status().intValue();
-            String message = new Api.Answer(status, Api.object(body.getData().toArrayUnsafe())).error();
+            String message = new Api.Answer(status, Api.object(body.getData().toArray())).error();
             int code = status == SchemaError.NOT_PERMITTED.status() ? SchemaError.NOT_PERMITTED.code() : status;
             return response.withEntity(error(code, message).entity());
         }
