@@ -25,8 +25,9 @@ class RulesTest {
             Path.of("docs/internals/queues.md"),
             Path.of("docs/internals/balancing.md"),
             Path.of("docs/internals/tiered-storage.md"),
-            Path.of("docs/internals/schemas.md"));
-    private static final String RULE = "\\b[LBVATMCFXQWUR][1-9][0-9]?\\b";
+            Path.of("docs/internals/schemas.md"),
+            Path.of("docs/internals/mirror.md"));
+    private static final String RULE = "\\b[LBVATMCFXQWURY][1-9][0-9]?\\b";
     private static final Pattern NUMBER = Pattern.compile(RULE);
     private static final Pattern DEFINITION = Pattern.compile("(?m)^### (" + RULE + ") ");
     private static final Pattern CLASS_NAME = Pattern.compile("`((?:[a-z]+\\.)+[A-Z]\\w+)`");

@@ -248,6 +248,7 @@ public final class BrokerEntity {
             stopUnassigned(partition, starting.replica());
             return Behaviors.same();
         }
+        announceEra(assignment.image().partition(partition.topicId(), partition.partition()), starting.replica());
         retarget(partition, starting.replica());
         TopicImage topic = assignment.image().topic(partition.topicId());
         if (topic != null) {
@@ -276,6 +277,13 @@ public final class BrokerEntity {
 
     private boolean isAssigned(PartitionId partition) {
         return partition.equals(metadataLog) || assignment.has(partition);
+    }
+
+    /** Rule Y2: unlike a target, an era counts also if the image is not up to date. */
+    private static void announceEra(@Nullable PartitionImage partition, ActorRef<ReplicaCommand> replica) {
+        if (partition != null && partition.era() > 0) {
+            replica.tell(new ReplicaCommand.LearnEra());
+        }
     }
 
     private void retarget(PartitionId partition, ActorRef<ReplicaCommand> replica) {
@@ -370,6 +378,7 @@ public final class BrokerEntity {
             } else if (replica != null
                     && former != null
                     && !partition.equals(former.partition(partition.partition()))) {
+                announceEra(partition, replica);
                 retarget(id, replica);
                 stopUnassigned(id, replica);
             }

@@ -5,10 +5,13 @@ import barnabas.consensus.ReplicaId;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
+import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import barnabas.partition.MirrorEra;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -42,6 +45,17 @@ public final class InitialVoters {
             voters.add(replica(image, founder.broker(), founder.directory(), self));
         }
         return voters;
+    }
+
+    /** The newest era of a partition that a mirror has created (rule Y2); empty for all others. */
+    public static Optional<MirrorEra> era(MetadataImage image, PartitionId partition, ReplicaId self) {
+        TopicImage topic = image.topic(partition.topicId());
+        PartitionImage replicaSet = topic == null ? null : topic.partition(partition.partition());
+        if (topic == null || replicaSet == null || replicaSet.era() == 0) {
+            return Optional.empty();
+        }
+        String mirror = topic.mirrored() == null ? "" : topic.mirrored().mirror();
+        return Optional.of(new MirrorEra(mirror, replicaSet.era(), new Membership(listFor(image, partition, self))));
     }
 
     private static ReplicaId replica(MetadataImage image, BrokerId broker, Uuid stored, ReplicaId self) {

@@ -9,6 +9,7 @@ import barnabas.cli.certs.CertsCommand;
 import barnabas.cli.cluster.ClusterCommand;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.group.GroupCommand;
+import barnabas.cli.mirror.MirrorCommand;
 import barnabas.cli.monitor.DoctorCommand;
 import barnabas.cli.monitor.EventsCommand;
 import barnabas.cli.monitor.TopCommand;
@@ -37,6 +38,7 @@ final class ClientCommands {
         factories.put("group", () -> GroupCommand.create(terminal));
         factories.put("transaction", () -> TransactionCommand.create(terminal));
         factories.put("schema", () -> SchemaCommand.create(terminal));
+        factories.put("mirror", () -> MirrorCommand.create(terminal));
         factories.put("cluster", () -> ClusterCommand.create(terminal));
         factories.put("remote", () -> RemoteCommand.create(terminal));
         factories.put("produce", () -> new CommandLine(new ProduceCommand(terminal)));

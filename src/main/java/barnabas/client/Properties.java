@@ -1,6 +1,8 @@
 package barnabas.client;
 
 import barnabas.client.net.ConnectionOptions;
+import barnabas.client.net.Security;
+import barnabas.client.net.SecuritySettings;
 import barnabas.records.KafkaClients;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
@@ -21,7 +23,6 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -207,9 +208,17 @@ final class Properties {
                     config.getDuration("bootstrap-timeout"),
                     config.getDuration("stall-after"),
                     Math.toIntExact(config.getBytes("answer-bytes-max")),
-                    SecuritySettings.of(values),
+                    security(),
                     createTopics,
                     config.hasPath("addresses") ? addressOverrides(config.getConfig("addresses")) : Map.of());
+        }
+
+        private Security security() {
+            try {
+                return SecuritySettings.of(values);
+            } catch (IllegalArgumentException unusable) {
+                throw ClientException.giveUp(String.valueOf(unusable.getMessage()), unusable.getCause());
+            }
         }
 
         private static Map<Integer, ConnectionOptions.Address> addressOverrides(Config addresses) {
@@ -237,12 +246,11 @@ final class Properties {
         }
 
         private static ConnectionOptions.Address address(String setting, Object address) {
-            String host = Utils.getHost(address.toString());
-            Integer port = Utils.getPort(address.toString());
-            if (host == null || port == null) {
-                throw ClientException.giveUp(setting + " has address=" + address + ", which is not host:port", null);
+            try {
+                return ConnectionOptions.Address.parse(setting, address.toString());
+            } catch (IllegalArgumentException invalid) {
+                throw ClientException.giveUp(String.valueOf(invalid.getMessage()), null);
             }
-            return new ConnectionOptions.Address(host, port);
         }
     }
 }

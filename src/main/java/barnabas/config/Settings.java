@@ -27,6 +27,7 @@ public final class Settings {
                     BalanceRows.all(),
                     TieringRows.all(),
                     SchemaRows.all(),
+                    MirrorRows.all(),
                     StoredRows.all())
             .flatMap(Collection::stream)
             .toList();

@@ -35,7 +35,7 @@ final class Candidate extends Role {
         if (state.isOnlyVoter()) {
             return startElection(state, Message.NOT_HANDED_OVER);
         }
-        return new Candidate(state, true, state.term() + 1, Message.NOT_HANDED_OVER);
+        return new Candidate(state, true, state.nextTerm(), Message.NOT_HANDED_OVER);
     }
 
     /** Begins without a pre-vote, because the leader itself asked this replica to take over (rule C6). */
@@ -44,7 +44,7 @@ final class Candidate extends Role {
     }
 
     static Candidate startElection(ReplicaState state, int handedOverBy) {
-        state.adopt(state.term() + 1, null);
+        state.adopt(state.nextTerm(), null);
         state.ballot.voteFor(state.self);
         return new Candidate(state, false, state.term(), handedOverBy);
     }
@@ -70,6 +70,12 @@ final class Candidate extends Role {
             replies.put(reply.from(), reply);
         }
         return this;
+    }
+
+    /** Y3: the voters that this candidate counts may not be those of the new era. */
+    @Override
+    Role onNewEra() {
+        return toFollower();
     }
 
     /** If two candidates granted each other's pre-votes and both went on, each would vote for itself. */

@@ -38,6 +38,7 @@ final class Follower extends Role {
 
     Follower(ReplicaState state) {
         super(state);
+        state.eras.enterNewest();
     }
 
     @Override
@@ -145,13 +146,19 @@ final class Follower extends Role {
     Role onTakeOver(Message.TakeOver takeOver) {
         leaderCommit = Math.max(leaderCommit, takeOver.commit());
         commit();
-        if (!state.membership().contains(state.self)
+        if (!state.mayStand()
                 || !state.rules.mayVote(state.integrity())
                 || state.log.isChanging()
                 || state.diskHangs()) {
             return this;
         }
         return Candidate.startTakeOver(state);
+    }
+
+    @Override
+    Role onNewEra() {
+        state.eras.enterNewest();
+        return this;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
 import java.util.List;
 import java.util.Set;
 
@@ -97,6 +98,32 @@ public sealed interface Input {
 
     /** Asks the leader to raise only the local start, because the store has all that lies below it (rule U6). */
     record DropLocal(long localStart) implements Input {}
+
+    /**
+     * The newest era of a mirrored partition in this broker's metadata, which can be out of date (rule Y2). An ordinary
+     * partition never gets this.
+     */
+    record Era(int firstEpoch, Membership voters) implements Input {
+        public Era {
+            if (firstEpoch < Eras.FIRST_MIRRORED || Eras.firstEpochOf(firstEpoch) != firstEpoch) {
+                throw new IllegalArgumentException("epoch=" + firstEpoch + " begins no era");
+            }
+        }
+    }
+
+    /**
+     * Asks the leader of a mirrored partition to append batches of the source (rule Y6). The leader ignores this unless it
+     * {@link RaftNode#mayCopy}, in this epoch, and its log ends at this offset.
+     *
+     * @param offsetCounts how many offsets each batch covers
+     */
+    record Copy(int epoch, long expectedEnd, List<Integer> offsetCounts) implements Input {}
+
+    /**
+     * Asks a leader that {@link RaftNode#awaitsPromotionBatch} to append so many abort markers, and then that batch (rule
+     * Y17).
+     */
+    record Promote(int openTransactions) implements Input {}
 
     /** Compaction has removed tombstones below this offset (rule M7). */
     record TombstonesRemoved(long belowOffset) implements Input {}

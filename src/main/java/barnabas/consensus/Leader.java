@@ -1,8 +1,10 @@
 package barnabas.consensus;
 
+import barnabas.model.Eras;
 import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,9 @@ final class Leader extends Role {
 
     private @Nullable HandOver handOver;
 
+    /** Until then, this leader waits for its log to be committed before it leaves its era (rule Y3). */
+    private long leavesEraAtMs = Output.NO_WAKE;
+
     private Leader(ReplicaState state, Starts highestOfVotes) {
         super(state);
         this.electedMs = state.nowMs();
@@ -54,7 +59,7 @@ final class Leader extends Role {
         this.electedEnd = state.log.end();
         this.inheritedStarts =
                 state.rules.inheritedStarts(state.log.starts(), highestOfVotes).atMost(electedEnd);
-        this.replication = new Replication(state);
+        this.replication = new Replication(state, electedEnd);
         this.membershipChange = new MembershipChange(state);
     }
 
@@ -67,7 +72,9 @@ final class Leader extends Role {
         state.markSound();
         leader.syncFollowers();
         boolean allCommitted = state.log.highWatermark() == leader.electedEnd;
-        if (state.rules.writesLeaderChange(allCommitted, state.membership().size())) {
+        if (leader.writesOwnEntries()
+                && state.rules.writesLeaderChange(
+                        allCommitted, state.membership().size())) {
             leader.append(List.of(leader.controlBatch(Control.LEADER_CHANGE)));
         }
         return leader;
@@ -124,14 +131,45 @@ final class Leader extends Role {
         if (admission() != RaftNode.Admission.OPEN) {
             return this; // the lease has ended since the driver checked it
         }
+        append(dataBatches(propose.recordCounts()));
+        return this;
+    }
+
+    @Override
+    Role onCopy(Input.Copy copy) {
+        if (mayCopy()
+                && copy.epoch() == state.term()
+                && state.rules.continuesCopy(copy.expectedEnd(), state.log.end())) {
+            append(dataBatches(copy.offsetCounts()));
+        }
+        return this;
+    }
+
+    @Override
+    Role onPromote(Input.Promote promote) {
+        if (awaitsPromotionBatch()) {
+            if (promote.openTransactions() > 0) {
+                append(dataBatches(Collections.nCopies(promote.openTransactions(), 1)));
+            }
+            append(List.of(controlBatch(new Control.Voters(state.membership()))));
+        }
+        return this;
+    }
+
+    @Override
+    Role onNewEra() {
+        leavesEraAtMs = Math.min(leavesEraAtMs, state.nowMs() + state.settings.transferMs());
+        return this;
+    }
+
+    private List<Batch> dataBatches(List<Integer> offsetCounts) {
         List<Batch> batches = new ArrayList<>();
         long base = state.log.end();
-        for (int records : propose.recordCounts()) {
-            batches.add(new Batch(state.term(), base, base + records, Control.DATA));
-            base += records;
+        for (int offsets : offsetCounts) {
+            batches.add(new Batch(state.term(), base, base + offsets, Control.DATA));
+            base += offsets;
         }
-        append(batches);
-        return this;
+        return batches;
     }
 
     private Batch controlBatch(Control control) {
@@ -173,10 +211,32 @@ final class Leader extends Role {
     }
 
     RaftNode.Admission admission() {
-        if (handOver != null || !hasLease() || state.log.isChanging()) {
-            return RaftNode.Admission.PARKED;
+        // Clients give up after this refusal, so a leader whose partition may be promoted already lets them wait.
+        if (state.isInMirroredEpoch() && hasLease() && !state.eras.knowsEraAfter(state.term())) {
+            return RaftNode.Admission.READ_ONLY;
         }
-        return RaftNode.Admission.OPEN;
+        return mayAppend() && state.rules.acceptsProducers(state.logNamesVoters())
+                ? RaftNode.Admission.OPEN
+                : RaftNode.Admission.PARKED;
+    }
+
+    boolean mayCopy() {
+        return state.rules.copiesIn(state.term())
+                && !state.logNamesVoters()
+                && !state.eras.knowsEraAfter(state.term())
+                && mayAppend();
+    }
+
+    boolean awaitsPromotionBatch() {
+        return Eras.isPromoted(state.term()) && !state.logNamesVoters() && mayAppend();
+    }
+
+    private boolean mayAppend() {
+        return handOver == null && hasLease() && !state.log.isChanging();
+    }
+
+    private boolean writesOwnEntries() {
+        return state.rules.writesOwnEntries(state.logNamesVoters());
     }
 
     boolean hasLease() {
@@ -308,7 +368,19 @@ final class Leader extends Role {
             state.wakeAt(Math.min(majorityMs + 2 * state.links().silenceTimeoutMs(), now + state.settings.staggerMs()));
         }
         replication.replicateTo(followers.values());
-        return handOver == null ? this : continueHandOver(handOver);
+        if (handOver != null) {
+            return continueHandOver(handOver);
+        }
+        return state.eras.knowsEraAfter(state.term()) ? leaveEra() : this;
+    }
+
+    /** Y3: the next leader could not commit this one's tail without a further batch (rule Y4). */
+    private Role leaveEra() {
+        if (state.log.highWatermark() < state.log.end() && state.nowMs() < leavesEraAtMs) {
+            state.wakeAt(leavesEraAtMs);
+            return this;
+        }
+        return standAgain();
     }
 
     private Role stepDown() {
@@ -365,6 +437,9 @@ final class Leader extends Role {
                 && state.rules.mayCommit(epoch, state.term(), membership.size())) {
             state.log.commitTo(flushedByMajority);
         }
+        if (state.isInMirroredEpoch() && state.log.highWatermark() < electedEnd) {
+            new InheritedTail(state, followers.values()).commit(matchOffsets(membership));
+        }
         long[] starts = logStarts(membership);
         state.advanceMajorityStart(
                 state.rules.recordedStart(logStart(state.recordedStarts()), Quorum.reachedByMajority(starts)));
@@ -419,7 +494,7 @@ final class Leader extends Role {
     }
 
     private void changeMembership() {
-        if (handOver != null || !membershipChange.isNeeded()) {
+        if (handOver != null || !writesOwnEntries() || !membershipChange.isNeeded()) {
             return;
         }
         boolean ownCommitted = state.isOnlyVoter() || (ownStart != UNKNOWN && state.log.highWatermark() > ownStart);
@@ -454,7 +529,7 @@ final class Leader extends Role {
             state.notice(Output.Notice.TRANSFER_FAILED);
             // T3: the target may still act on the TakeOver. In this epoch, that would violate the lease. In a new
             // epoch, the TakeOver is void.
-            return transfer.sent() ? startElectionAfterFailedHandOver() : this;
+            return transfer.sent() ? standAgain() : this;
         }
         boolean atEnd = target.match() == state.log.end() && state.log.flushed() == state.log.end();
         if (!transfer.sent() && state.rules.mayHandOver(atEnd, state.log.highWatermark() == state.log.end())) {
@@ -464,7 +539,12 @@ final class Leader extends Role {
         return this;
     }
 
-    private Role startElectionAfterFailedHandOver() {
+    /** Begins an election in which the followers vote at once, because their own leader asks. */
+    private Role standAgain() {
+        state.eras.enterNewest();
+        if (!state.logNamesVoters() && !state.mayStand()) {
+            return stepDown();
+        }
         state.withdrawLeadership(state.term());
         int epoch = state.term();
         return Candidate.startElection(state, epoch);

@@ -231,6 +231,11 @@ final class Progress {
         return match;
     }
 
+    /** The highest that the follower has reported in this session. */
+    long highWatermark() {
+        return highWatermark;
+    }
+
     long sentMs() {
         return sentMs;
     }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * leader    --newer epoch, or leadership withdrawn by the driver--> follower
  * leader    --no majority for two election timeouts, or a disk that hangs--> follower
  * leader    --handed over, but the other replica does not lead (C6)--> candidate in the next epoch
+ * leader    --a newer era of a mirrored partition (Y3)--> candidate in that era
  * any       --log contradicted (A1)--> resigned, until the driver opens the replica again
  * </pre>
  *
@@ -42,6 +43,8 @@ public final class RaftNode {
          * The replica leads, but it is handing over or has no lease. Let produce requests wait, up to their timeout.
          */
         PARKED,
+        /** The replica leads a mirrored partition with a lease. Each offset there is the source's (rule Y9). */
+        READ_ONLY,
         /** The replica does not lead. Answer with NOT_LEADER_OR_FOLLOWER. */
         CLOSED
     }
@@ -161,6 +164,12 @@ public final class RaftNode {
             return role.onDropLocal(drop);
         } else if (input instanceof Input.TombstonesRemoved removed) {
             state.tombstonesRemoved(removed.belowOffset());
+        } else if (input instanceof Input.Era era) {
+            return state.eras.learn(era) ? role.onNewEra() : role;
+        } else if (input instanceof Input.Copy copy) {
+            return role.onCopy(copy);
+        } else if (input instanceof Input.Promote promote) {
+            return role.onPromote(promote);
         }
         return role; // the rest happens when the role settles
     }
@@ -266,6 +275,18 @@ public final class RaftNode {
         return role instanceof Leader leader ? leader.admission() : Admission.CLOSED;
     }
 
+    /** Whether the replica would append batches of a mirror's source at this moment (rule Y6). */
+    public boolean mayCopy(StepContext context) {
+        state.beginStep(context);
+        return role instanceof Leader leader && leader.mayCopy();
+    }
+
+    /** Whether the replica leads in a promoted epoch, and would accept {@link Input.Promote} at this moment (rule Y17). */
+    public boolean awaitsPromotionBatch(StepContext context) {
+        state.beginStep(context);
+        return role instanceof Leader leader && leader.awaitsPromotionBatch();
+    }
+
     /** The condition of the lease; empty if this replica does not lead. */
     public Optional<LeaseCondition> leaseCondition() {
         return role instanceof Leader leader ? Optional.of(leader.leaseCondition()) : Optional.empty();
@@ -290,6 +311,11 @@ public final class RaftNode {
     /** The voters by this replica's own log, committed or not (rule T6). */
     public Membership membership() {
         return state.membership();
+    }
+
+    /** False for a mirrored partition until its promotion batch (rule Y2). */
+    public boolean logNamesVoters() {
+        return state.logNamesVoters();
     }
 
     /** Whether the newest change of {@link #membership} is committed (rule M4). */

@@ -1,6 +1,7 @@
 package barnabas.consensus;
 
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
 import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +19,7 @@ final class ReplicaState {
     final Rules rules;
     final ReplicaLog log;
     final Ballot ballot;
+    final KnownEras eras = new KnownEras();
 
     private final DiskWatch disk;
     private LogIntegrity integrity;
@@ -103,7 +105,29 @@ final class ReplicaState {
 
     Membership membership() {
         Membership newest = log.newestMembership();
-        return rules.effectiveMembership(newest, log.membershipBefore(log.highWatermark()));
+        return newest.size() == 0
+                ? eras.voters()
+                : rules.effectiveMembership(newest, log.membershipBefore(log.highWatermark()));
+    }
+
+    /** False for a mirrored partition until its promotion batch (rule Y2). */
+    boolean logNamesVoters() {
+        return log.newestMembership().size() > 0;
+    }
+
+    /** An ordinary partition that has used up its epochs stays ordinary (rule Y1). */
+    boolean isInMirroredEpoch() {
+        return Eras.isMirrored(term()) && !logNamesVoters();
+    }
+
+    /** The epoch in which this replica would stand for election (rule Y3). */
+    int nextTerm() {
+        return Math.max(term() + 1, eras.firstEpoch());
+    }
+
+    /** Whether this replica is a voter, and knows the voters of its next epoch (rule Y3). */
+    boolean mayStand() {
+        return membership().contains(self) && (logNamesVoters() || rules.mayStandIn(nextTerm(), eras.firstEpoch()));
     }
 
     boolean isOnlyVoter() {
@@ -117,7 +141,7 @@ final class ReplicaState {
      * not hang.
      */
     boolean mayBeCandidate() {
-        return membership().contains(self)
+        return mayStand()
                 && rules.mayVote(integrity)
                 && !log.isChanging()
                 && (isOnlyVoter() || !(refusesVotesAfterRestart() || diskHangs()));

@@ -11,8 +11,12 @@ import java.util.List;
 final class Replication {
     private final ReplicaState state;
 
-    Replication(ReplicaState state) {
+    /** The end of the leader's log at its election. */
+    private final long electedEnd;
+
+    Replication(ReplicaState state, long electedEnd) {
         this.state = state;
+        this.electedEnd = electedEnd;
     }
 
     void onAppendReply(Progress follower, Message.AppendReply reply) {
@@ -117,11 +121,11 @@ final class Replication {
             sendReset(follower);
         } else if (follower.mode() == Progress.Mode.PROBING && !follower.hasPendingAppend()) {
             sendEmptyAppend(follower);
-        } else if (follower.canSendBatches(sendableEnd(), state.settings.windowBytes())) {
+        } else if (follower.canSendBatches(sendableEnd(follower), state.settings.windowBytes())) {
             follower.beganReadingBatches(state.nowMs(), state.log.highWatermark(), state.log.starts());
             state.sendBatches(new Output.SendBatches(
                     emptyAppend(follower),
-                    sendableEnd(),
+                    sendableEnd(follower),
                     state.settings.appendBytes(),
                     state.tombstonesRemovedBelow()));
         } else if (follower.mode() == Progress.Mode.STREAMING && needsEmptyAppend(follower, resendAt)) {
@@ -133,7 +137,13 @@ final class Replication {
     }
 
     /** M3: a leader that has just become the only voter must flush that change before the former voter gets it. */
-    private long sendableEnd() {
+    private long sendableEnd(Progress follower) {
+        if (state.isInMirroredEpoch() && !state.membership().contains(follower.replica())) {
+            // Y4: only voters have a tail. Until that is committed, the high watermark can lie within a batch.
+            return state.log.highWatermark() < electedEnd
+                    ? 0
+                    : Math.min(state.log.highWatermark(), state.log.written());
+        }
         return state.isOnlyVoter() && !state.log.membershipCommitted() ? state.log.flushed() : state.log.written();
     }
 

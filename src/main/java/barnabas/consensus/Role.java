@@ -42,6 +42,19 @@ abstract sealed class Role permits Follower, Candidate, Leader, Resigned {
         return this;
     }
 
+    Role onCopy(Input.Copy copy) {
+        return this;
+    }
+
+    Role onPromote(Input.Promote promote) {
+        return this;
+    }
+
+    /** The replica has learned of a newer era (rule Y3). */
+    Role onNewEra() {
+        return this;
+    }
+
     Role onDropLocal(Input.DropLocal drop) {
         return this;
     }

@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import barnabas.model.Eras;
 import barnabas.model.Position;
 import barnabas.model.Starts;
 import java.util.List;
@@ -203,5 +204,45 @@ public class Rules {
     /** U6: records that are dropped from the disks stay in the log. */
     Starts afterDrop(Starts before, long localStart) {
         return before.droppedBelow(localStart);
+    }
+
+    /** Y2: a leader writes no entries of its own before the promotion batch, which is the first to name the voters. */
+    boolean writesOwnEntries(boolean logNamesVoters) {
+        return logNamesVoters;
+    }
+
+    /** Y3: a replica stands only in the era whose voters it counts. */
+    boolean mayStandIn(int epoch, int firstEpochOfEra) {
+        return Eras.areInOneEra(epoch, firstEpochOfEra);
+    }
+
+    /** Y4, case 1: what a follower reports as committed is so, as far as its log is known to be the leader's. */
+    long committedByReport(long reportedHighWatermark, long match) {
+        return Math.min(reportedHighWatermark, match);
+    }
+
+    /** Y4, case 2: no log can end in an epoch between these two, and win an election without the tail. */
+    boolean majorityCommitsTail(int tailEpoch, int term) {
+        return tailEpoch == term - 1;
+    }
+
+    /** Y4, case 3: only the voters of this era can have such a log, and all of them have the tail. */
+    boolean allVotersCommitTail(int tailEpoch, int term) {
+        return Eras.areInOneEra(tailEpoch, term);
+    }
+
+    /** Y6, Y17: only a leader in a mirrored epoch copies. */
+    boolean copiesIn(int term) {
+        return Eras.isMirrored(term);
+    }
+
+    /** Y6: a late response of the source would put records at other offsets than they have there. */
+    boolean continuesCopy(long expectedEnd, long logEnd) {
+        return expectedEnd == logEnd;
+    }
+
+    /** Y17: producers wait for the promotion batch, at which the source's producers are forgotten. */
+    boolean acceptsProducers(boolean logNamesVoters) {
+        return logNamesVoters;
     }
 }

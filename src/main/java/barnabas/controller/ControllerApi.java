@@ -7,6 +7,7 @@ import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.CreatedTopic;
+import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;
 import barnabas.metadata.ProducerIdBlock;
@@ -102,4 +103,7 @@ public interface ControllerApi {
 
     /** Makes the cluster forget a broker, see {@link barnabas.metadata.BrokerRemoval}. It needs the same level. */
     CompletionStage<Outcome> removeBroker(BrokerId broker, Duration timeout);
+
+    /** Outcomes in the order of {@code changes}. Call it only from {@link barnabas.model.FeatureLevel#MIRRORS} on. */
+    CompletionStage<List<Outcome>> changeMirrors(List<MirrorChange> changes, Duration timeout);
 }

@@ -13,6 +13,7 @@ import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.CreatedTopic;
+import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;
 import barnabas.metadata.ProducerIdBlock;
@@ -203,6 +204,15 @@ public final class ControllerClient implements ControllerApi {
     public CompletionStage<Outcome> createSchemaTopic(Duration timeout) {
         return askForOutcomes(new ControllerRequest.CreateSchemaTopic(), 1, timeout)
                 .thenApply(outcomes -> outcomes.get(0));
+    }
+
+    @Override
+    public CompletionStage<List<Outcome>> changeMirrors(List<MirrorChange> changes, Duration timeout) {
+        return askInChunks(
+                changes,
+                RequestBytes::of,
+                timeout,
+                (piece, left) -> askForOutcomes(new ControllerRequest.ChangeMirrors(piece), piece.size(), left));
     }
 
     /** Splits a request into parts that fit into a message between brokers, and sends one after the other. */

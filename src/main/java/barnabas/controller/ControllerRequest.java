@@ -4,6 +4,7 @@ import barnabas.metadata.AccessChange;
 import barnabas.metadata.BalancerMove;
 import barnabas.metadata.BrokerImage;
 import barnabas.metadata.ConfigChanges;
+import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;
 import barnabas.metadata.Reassignment;
@@ -34,7 +35,8 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = ControllerRequest.MoveReplicas.class, name = "move-replicas"),
     @JsonSubTypes.Type(value = ControllerRequest.ReleasePlacements.class, name = "release-placements"),
     @JsonSubTypes.Type(value = ControllerRequest.RemoveBroker.class, name = "remove-broker"),
-    @JsonSubTypes.Type(value = ControllerRequest.CreateSchemaTopic.class, name = "create-schema-topic")
+    @JsonSubTypes.Type(value = ControllerRequest.CreateSchemaTopic.class, name = "create-schema-topic"),
+    @JsonSubTypes.Type(value = ControllerRequest.ChangeMirrors.class, name = "change-mirrors")
 })
 public sealed interface ControllerRequest {
     /**
@@ -138,6 +140,15 @@ public sealed interface ControllerRequest {
         @Override
         public boolean repeatable() {
             return true;
+        }
+    }
+
+    /** Changes mirrors and their topics. A broker sends this only from feature level 5 on. */
+    record ChangeMirrors(List<MirrorChange> changes) implements ControllerRequest {
+        @Override
+        public boolean repeatable() {
+            return changes.stream()
+                    .allMatch(change -> change instanceof MirrorChange.Stop || change instanceof MirrorChange.Promote);
         }
     }
 }

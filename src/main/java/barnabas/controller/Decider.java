@@ -12,6 +12,7 @@ import barnabas.metadata.FeatureSupport;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MetadataVoters;
+import barnabas.metadata.MirrorUpdates;
 import barnabas.metadata.PartitionAddition;
 import barnabas.metadata.Placement;
 import barnabas.metadata.Reassignments;
@@ -47,8 +48,7 @@ final class Decider {
     Decision<ControllerAnswer> decide(MetadataImage image, ControllerRequest request) {
         if (request instanceof ControllerRequest.CreateTopics create) {
             return mapAnswer(
-                    new TopicCreation(image, defaults, Uuid::randomUuid, placement, nodeConfigs)
-                            .decide(create.topics(), create.validateOnly()),
+                    topicCreation(image).decide(create.topics(), create.validateOnly()),
                     ControllerAnswer.CreatedTopics::new);
         }
         if (request instanceof ControllerRequest.DeleteTopics delete) {
@@ -112,12 +112,19 @@ final class Decider {
                     Decider::singleOutcome);
         }
         if (request instanceof ControllerRequest.CreateSchemaTopic) {
+            return mapAnswer(topicCreation(image).decideSchemaTopic(), Decider::singleOutcome);
+        }
+        if (request instanceof ControllerRequest.ChangeMirrors change) {
             return mapAnswer(
-                    new TopicCreation(image, defaults, Uuid::randomUuid, placement, nodeConfigs).decideSchemaTopic(),
-                    Decider::singleOutcome);
+                    new MirrorUpdates(image, this::topicCreation, placement).decide(change.changes()),
+                    ControllerAnswer.Outcomes::new);
         }
         throw new IllegalArgumentException(
                 "unknown request=" + request.getClass().getName());
+    }
+
+    private TopicCreation topicCreation(MetadataImage image) {
+        return new TopicCreation(image, defaults, Uuid::randomUuid, placement, nodeConfigs);
     }
 
     /**

@@ -49,7 +49,8 @@ import java.util.stream.Collectors;
  * ever been reassigned. Then the epoch counts how often. From feature level 3 on, they are also present if an operator
  * has placed the replicas. If so, or if the balancer is moving them, two more elements follow: {@code manual} as a
  * boolean, and the {@code reason}, such as {@code "draining"}, or null. From feature level 4 on, the operator's
- * {@code placement} follows as an array, unless it is empty.
+ * {@code placement} follows as an array, unless it is empty. A partition that a mirror has created has all these
+ * elements, and then the first epoch of its {@code era}.
  *
  * <p>The name of the type and the version are part of the format on disk. A class can be renamed, its type cannot. The
  * version must grow when the meaning of a field changes. Thread-safe.
@@ -78,6 +79,10 @@ public final class MetadataCodec {
             Map.entry("acl-created", AclCreated.class),
             Map.entry("acl-deleted", AclDeleted.class),
             Map.entry("quotas-changed", QuotasChanged.class),
+            Map.entry("mirror-set", MetadataRecord.MirrorSet.class),
+            Map.entry("mirror-deleted", MetadataRecord.MirrorDeleted.class),
+            Map.entry("copy-stopped", MetadataRecord.CopyStopped.class),
+            Map.entry("topics-promoted", MetadataRecord.TopicsPromoted.class),
             Map.entry("snapshot-begun", SnapshotBegun.class),
             Map.entry("snapshot-ended", SnapshotEnded.class));
 

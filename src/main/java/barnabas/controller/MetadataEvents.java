@@ -38,6 +38,11 @@ final class MetadataEvents {
         if (request instanceof ControllerRequest.MoveReplicas balancing) {
             return balancerMoves(balancing.moves(), records, before, nowMs);
         }
+        if (request instanceof ControllerRequest.ChangeMirrors) {
+            return MirrorEvents.of(records, before, nowMs).stream()
+                    .map(event -> requester == null ? event : event.by(requester))
+                    .toList();
+        }
         String cause = cause(request);
         List<Event> events = new ArrayList<>();
         for (MetadataRecord record : records) {
@@ -77,7 +82,7 @@ final class MetadataEvents {
         return events;
     }
 
-    private static @Nullable Event change(MetadataRecord record, MetadataImage before, String cause, long nowMs) {
+    static @Nullable Event change(MetadataRecord record, MetadataImage before, String cause, long nowMs) {
         if (record instanceof MetadataRecord.TopicCreated created) {
             return Event.of(EventKind.TOPIC_CREATED, nowMs, cause)
                     .at(created.name())
@@ -181,7 +186,7 @@ final class MetadataEvents {
         return changes.keySet().stream().sorted().collect(Collectors.joining(", "));
     }
 
-    private static String name(MetadataImage image, Uuid topicId) {
+    static String name(MetadataImage image, Uuid topicId) {
         TopicImage topic = image.topic(topicId);
         return topic == null ? topicId.toString() : topic.name();
     }

@@ -124,7 +124,7 @@ final class MetadataFields extends SimpleModule {
             for (BrokerId replica : partition.replicas()) {
                 out.writeNumber(replica.value());
             }
-            boolean marked = partition.manual() || partition.reason() != null;
+            boolean marked = partition.manual() || partition.reason() != null || partition.era() > 0;
             boolean moved = partition.epoch() > 0 || marked;
             if (moved
                     || partition.founders().stream()
@@ -144,8 +144,11 @@ final class MetadataFields extends SimpleModule {
                 out.writeBoolean(partition.manual());
                 provider.defaultSerializeValue(partition.reason(), out);
             }
-            if (!partition.placement().isEmpty()) {
+            if (!partition.placement().isEmpty() || partition.era() > 0) {
                 write(partition.placement(), out);
+            }
+            if (partition.era() > 0) {
+                out.writeNumber(partition.era());
             }
             out.writeEndArray();
         }
@@ -210,6 +213,11 @@ final class MetadataFields extends SimpleModule {
                 placement = readBrokerIds(in);
                 in.nextToken();
             }
+            int era = 0;
+            if (in.currentToken() == JsonToken.VALUE_NUMBER_INT) {
+                era = in.getIntValue();
+                in.nextToken();
+            }
             return new PartitionImage(
                     founded.partition(),
                     replicas,
@@ -219,7 +227,8 @@ final class MetadataFields extends SimpleModule {
                     epoch,
                     reason,
                     manual,
-                    placement);
+                    placement,
+                    era);
         }
 
         /** Reads numbers up to the first token that is none. The parser stays at that token. */

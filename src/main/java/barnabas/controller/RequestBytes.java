@@ -4,6 +4,7 @@ import barnabas.access.Acl;
 import barnabas.metadata.AccessChange;
 import barnabas.metadata.BalancerMove;
 import barnabas.metadata.ConfigChanges;
+import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;
 import barnabas.metadata.Reassignment;
@@ -57,7 +58,25 @@ final class RequestBytes {
         if (request instanceof ControllerRequest.ReleasePlacements release) {
             return OBJECT_BYTES + release.topic().length();
         }
+        if (request instanceof ControllerRequest.ChangeMirrors change) {
+            return OBJECT_BYTES
+                    + change.changes().stream().mapToLong(RequestBytes::of).sum();
+        }
         return OBJECT_BYTES;
+    }
+
+    static long of(MirrorChange change) {
+        if (change instanceof MirrorChange.AddTopic add) {
+            return 4 * OBJECT_BYTES + of(add.topic());
+        }
+        if (change instanceof MirrorChange.Promote promote) {
+            return 2 * OBJECT_BYTES
+                    + promote.topics().stream()
+                            .mapToLong(topic -> OBJECT_BYTES + topic.length())
+                            .sum();
+        }
+        return 2 * OBJECT_BYTES
+                + (change instanceof MirrorChange.Stop stop ? stop.reason().length() : 0);
     }
 
     static long of(BalancerMove move) {

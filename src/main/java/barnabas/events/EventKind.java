@@ -99,6 +99,16 @@ public enum EventKind {
     /** A user has registered or deleted a schema, or changed settings of the schema registry (rule R19). */
     SCHEMAS_CHANGED,
 
+    MIRROR_CREATED,
+    /** A mirror does not copy a partition any more (rule Y12). */
+    MIRROR_STOPPED,
+    /** The source has deleted records before a mirror had copied them (rule Y11). */
+    MIRROR_RECORDS_MISSED,
+    /** A mirrored topic lacks a setting of its source, because that value is not valid here (rule Y14). */
+    MIRROR_SETTING_REFUSED,
+    /** A mirrored topic becomes an ordinary one (rule Y17). */
+    MIRROR_PROMOTED,
+    MIRROR_DELETED,
     /**
      * A consumer group has other members or assignments. The duration is the time from the first cause until all
      * members had their assignments.

@@ -4,7 +4,10 @@ import barnabas.log.directory.ReplicaRecord;
 import barnabas.records.ControlBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Replaces the voters of a partition without the consent of a majority, for {@code barnabas cluster recover --unsafe}
@@ -21,14 +24,40 @@ public final class ForcedMembership {
     public static void append(PartitionLog log, int epoch, List<ReplicaRecord.Vote> voters, long nowMs)
             throws IOException {
         long at = log.endOffset();
-        ByteBuffer membership = ControlBatches.voters(
-                at,
-                epoch,
-                nowMs,
-                voters.stream()
-                        .map(voter -> new ControlBatches.Voter(voter.broker().value(), voter.directoryId()))
-                        .toList());
-        log.append(new ByteBuffer[] {membership}, at);
+        log.append(new ByteBuffer[] {ControlBatches.voters(at, epoch, nowMs, ofBatch(voters))}, at);
         log.flush();
+    }
+
+    /** Does the same for a mirrored partition, with the batches of a promotion (rule Y17). */
+    public static void promote(PartitionLog log, int epoch, List<ReplicaRecord.Vote> voters, long nowMs)
+            throws IOException {
+        long from = log.endOffset();
+        List<ByteBuffer> batches = new ArrayList<>();
+        openTransactions(log.view())
+                .forEach((producerId, producerEpoch) -> batches.add(
+                        ControlBatches.abortMarker(from + batches.size(), epoch, nowMs, producerId, producerEpoch)));
+        batches.add(ControlBatches.promotion(from + batches.size(), epoch, nowMs, ofBatch(voters)));
+        log.append(batches.toArray(ByteBuffer[]::new), from);
+        log.flush();
+    }
+
+    /** The epoch of each producer whose transaction has a batch in the log, but no marker. */
+    private static Map<Long, Short> openTransactions(LogView log) throws IOException {
+        Map<Long, Short> open = new TreeMap<>();
+        log.forEachHeader(log.segments()[0].baseOffset(), header -> {
+            if (header.isEndMarker()) {
+                open.remove(header.producerId());
+            } else if (header.isTransactional()) {
+                open.put(header.producerId(), header.producerEpoch());
+            }
+            return true;
+        });
+        return open;
+    }
+
+    private static List<ControlBatches.Voter> ofBatch(List<ReplicaRecord.Vote> voters) {
+        return voters.stream()
+                .map(voter -> new ControlBatches.Voter(voter.broker().value(), voter.directoryId()))
+                .toList();
     }
 }

@@ -512,7 +512,7 @@ public final class LogView {
     }
 
     /** The last batch that begins below an offset. Null if it is gone. */
-    @Nullable BatchHeader headerBelow(long offset) throws IOException {
+    public @Nullable BatchHeader headerBelow(long offset) throws IOException {
         for (int i = segmentOf(offset - 1); i >= 0; i--) {
             int limit = bytes(i);
             BatchHeader below = limit == 0 ? null : segments[i].headerBelow(offset, limit);

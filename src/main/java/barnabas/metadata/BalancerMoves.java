@@ -102,7 +102,8 @@ public final class BalancerMoves {
         if (partition.isMoving() && !move.reason().emptiesBroker()) {
             return Outcome.refused(Errors.REASSIGNMENT_IN_PROGRESS, "The partition's replicas are moving already.");
         }
-        return validateStep(move);
+        Outcome movable = partition.validateVotersAfter(move.to());
+        return movable.succeeded() ? validateStep(move) : movable;
     }
 
     private boolean restoresPlacement(BalancerMove move) {

@@ -112,6 +112,9 @@ public final class ConfigUpdates {
         Result result = apply(changes, topic.configs(), TopicConfigs::key);
         Outcome outcome = result.fault().succeeded() ? TopicConfigs.validate(result.after()) : result.fault();
         Map<String, @Nullable String> difference = difference(topic.configs(), result.after());
+        if (outcome.succeeded() && difference.keySet().stream().anyMatch(MirroredSettings::isCopied)) {
+            outcome = topic.validateNotMirrored();
+        }
         outcome = outcome.succeeded()
                 ? TieringConfigs.validateTopic(image, topic.name(), topic.configs(), result.after(), node)
                 : outcome;

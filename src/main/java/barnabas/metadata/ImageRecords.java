@@ -54,6 +54,7 @@ public final class ImageRecords {
         for (BrokerImage broker : image.brokers().values()) {
             records.add(BrokerRegistered.of(broker));
         }
+        image.mirrors().values().forEach(mirror -> records.add(new MetadataRecord.MirrorSet(mirror)));
         image.topics().values().forEach(topic -> addTopic(topic, records));
         image.configuredBrokers().forEach(broker -> addConfigs(broker, image.brokerConfigs(broker), records));
         addConfigs(null, image.clusterConfigs(), records);
@@ -90,10 +91,21 @@ public final class ImageRecords {
     private static void addTopic(TopicImage topic, List<MetadataRecord> records) {
         List<PartitionImage> partitions = topic.partitions();
         int first = Math.min(partitions.size(), PARTITIONS_MAX);
-        records.add(new TopicCreated(topic.id(), topic.name(), partitions.subList(0, first), topic.configs()));
+        MirroredTopic mirrored = topic.mirrored();
+        records.add(new TopicCreated(
+                topic.id(),
+                topic.name(),
+                partitions.subList(0, first),
+                topic.configs(),
+                mirrored == null ? null : new MirroredTopic(mirrored.mirror(), mirrored.sourceId())));
         for (int from = first; from < partitions.size(); from += PARTITIONS_MAX) {
             int to = Math.min(partitions.size(), from + PARTITIONS_MAX);
             records.add(new PartitionsAdded(topic.id(), partitions.subList(from, to)));
+        }
+        if (mirrored != null) {
+            mirrored.stops()
+                    .forEach((partition, reason) ->
+                            records.add(new MetadataRecord.CopyStopped(topic.id(), partition, reason)));
         }
     }
 

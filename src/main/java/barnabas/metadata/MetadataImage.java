@@ -8,11 +8,13 @@ import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.quota.Quotas;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ public final class MetadataImage {
     private final Users users;
     private final Acls acls;
     private final Quotas quotas;
+    private final PMap<String, MirrorImage> mirrors;
     private final ReplicaIndex index;
 
     private MetadataImage(Draft draft) {
@@ -56,6 +59,7 @@ public final class MetadataImage {
         this.users = draft.users;
         this.acls = draft.acls;
         this.quotas = draft.quotas;
+        this.mirrors = draft.mirrors;
         this.index = draft.index;
     }
 
@@ -74,6 +78,7 @@ public final class MetadataImage {
         private Users users = Users.NONE;
         private Acls acls = Acls.NONE;
         private Quotas quotas = Quotas.NONE;
+        private PMap<String, MirrorImage> mirrors = HashTreePMap.empty();
         private ReplicaIndex index = ReplicaIndex.EMPTY;
     }
 
@@ -93,6 +98,7 @@ public final class MetadataImage {
         draft.users = users;
         draft.acls = acls;
         draft.quotas = quotas;
+        draft.mirrors = mirrors;
         draft.index = index;
         change.accept(draft);
         return new MetadataImage(draft);
@@ -206,6 +212,19 @@ public final class MetadataImage {
         return quotas;
     }
 
+    public Map<String, MirrorImage> mirrors() {
+        return mirrors;
+    }
+
+    /** The topics that a mirror has created, promoted or not, by their names. */
+    public List<TopicImage> topicsOf(String mirror) {
+        return topicsByName.values().stream()
+                .filter(topic ->
+                        topic.mirrored() != null && topic.mirrored().mirror().equals(mirror))
+                .sorted(Comparator.comparing(TopicImage::name))
+                .toList();
+    }
+
     /** The image after {@code record}. A record about a deleted topic changes nothing. */
     public MetadataImage replay(MetadataRecord record) {
         if (record instanceof MetadataRecord.ClusterFormed formed) {
@@ -218,7 +237,8 @@ public final class MetadataImage {
             return withoutBroker(removed.id());
         }
         if (record instanceof MetadataRecord.TopicCreated created) {
-            TopicImage topic = new TopicImage(created.id(), created.name(), created.partitions(), created.configs());
+            TopicImage topic = new TopicImage(
+                    created.id(), created.name(), created.partitions(), created.configs(), created.mirrored());
             return withTopic(topic, index.plus(topic, topic.partitions()));
         }
         if (record instanceof MetadataRecord.PartitionsAdded added) {
@@ -231,7 +251,9 @@ public final class MetadataImage {
         }
         if (record instanceof MetadataRecord.TopicConfigChanged changed) {
             TopicImage topic = topicsById.get(changed.topicId());
-            return topic == null ? this : withTopic(withConfigChanges(topic, changed.changes()), index);
+            return topic == null
+                    ? this
+                    : withTopic(topic.withConfigs(merged(topic.configs(), changed.changes())), index);
         }
         if (record instanceof MetadataRecord.BrokerConfigChanged changed) {
             return withBrokerConfig(changed);
@@ -273,14 +295,45 @@ public final class MetadataImage {
         if (record instanceof MetadataRecord.SnapshotBegun || record instanceof MetadataRecord.SnapshotEnded) {
             return this;
         }
+        return replayOfMirror(record);
+    }
+
+    private MetadataImage replayOfMirror(MetadataRecord record) {
+        if (record instanceof MetadataRecord.MirrorSet set) {
+            return with(draft -> draft.mirrors = mirrors.plus(set.mirror().name(), set.mirror()));
+        }
+        if (record instanceof MetadataRecord.MirrorDeleted deleted) {
+            return withChanged(
+                            topicsOf(deleted.name()).stream()
+                                    .map(TopicImage::id)
+                                    .toList(),
+                            topic -> topic.withMirrored(null))
+                    .with(draft -> draft.mirrors = mirrors.minus(deleted.name()));
+        }
+        if (record instanceof MetadataRecord.CopyStopped stopped) {
+            return withChanged(
+                    List.of(stopped.topicId()), topic -> topic.withStop(stopped.partition(), stopped.reason()));
+        }
+        if (record instanceof MetadataRecord.TopicsPromoted promoted) {
+            return withChanged(promoted.topicIds(), TopicImage::promoted);
+        }
         throw new IllegalStateException("unknown metadata record=" + record);
+    }
+
+    /** For a change that leaves all replicas where they are. */
+    private MetadataImage withChanged(List<Uuid> topicIds, UnaryOperator<TopicImage> change) {
+        MetadataImage changed = this;
+        for (Uuid id : topicIds) {
+            TopicImage topic = topicsById.get(id);
+            changed = topic == null ? changed : changed.withTopic(change.apply(topic), index);
+        }
+        return changed;
     }
 
     private MetadataImage withPartitions(TopicImage topic, List<PartitionImage> added) {
         List<PartitionImage> partitions = new ArrayList<>(topic.partitions());
         partitions.addAll(added);
-        return withTopic(
-                new TopicImage(topic.id(), topic.name(), partitions, topic.configs()), index.plus(topic, added));
+        return withTopic(topic.withPartitions(partitions), index.plus(topic, added));
     }
 
     private MetadataImage withReassignment(TopicImage topic, MetadataRecord.PartitionReassigned moved) {
@@ -292,10 +345,6 @@ public final class MetadataImage {
         return withTopic(
                 topic.withPartition(moved.partition(), after),
                 index.minus(topic, List.of(before)).plus(topic, List.of(after)));
-    }
-
-    private static TopicImage withConfigChanges(TopicImage topic, Map<String, @Nullable String> changes) {
-        return new TopicImage(topic.id(), topic.name(), topic.partitions(), merged(topic.configs(), changes));
     }
 
     private static Map<String, String> merged(Map<String, String> configs, Map<String, @Nullable String> changes) {

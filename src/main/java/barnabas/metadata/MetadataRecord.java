@@ -61,8 +61,18 @@ public sealed interface MetadataRecord {
     record BrokerRemoved(BrokerId id) implements MetadataRecord {}
 
     /** A topic was created with all its partitions. */
-    record TopicCreated(Uuid id, String name, List<PartitionImage> partitions, Map<String, String> configs)
-            implements MetadataRecord {}
+    record TopicCreated(
+            Uuid id,
+            String name,
+            List<PartitionImage> partitions,
+            Map<String, String> configs,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirroredTopic mirrored)
+            implements MetadataRecord {
+        /** A topic that no mirror has created. */
+        public TopicCreated(Uuid id, String name, List<PartitionImage> partitions, Map<String, String> configs) {
+            this(id, name, partitions, configs, null);
+        }
+    }
 
     record PartitionsAdded(Uuid topicId, List<PartitionImage> partitions) implements MetadataRecord {}
 
@@ -144,4 +154,16 @@ public sealed interface MetadataRecord {
      * cluster (rules M2, M4).
      */
     record MetadataVotersChosen(List<BrokerId> voters) implements MetadataRecord {}
+
+    /** A mirror was created or changed. */
+    record MirrorSet(MirrorImage mirror) implements MetadataRecord {}
+
+    /** A mirror was deleted. Its topics, which are all promoted, no longer name it. */
+    record MirrorDeleted(String name) implements MetadataRecord {}
+
+    /** A mirror does not copy this partition any more (rule Y12). */
+    record CopyStopped(Uuid topicId, int partition, String reason) implements MetadataRecord {}
+
+    /** The last era of all partitions of these topics has begun (rule Y17). */
+    record TopicsPromoted(List<Uuid> topicIds) implements MetadataRecord {}
 }

@@ -45,6 +45,12 @@ public final class PartitionAddition {
         return new Decision<>(validateOnly ? List.of() : records, outcomes);
     }
 
+    /** Adds the partitions that a mirror's source has got. Call either this or {@link #decide}, and only once. */
+    Decision<Outcome> decideMirrored(TopicImage topic, int totalCount) {
+        Outcome outcome = add(topic, new MorePartitions(topic.name(), totalCount, List.of()));
+        return new Decision<>(records, outcome);
+    }
+
     private Outcome add(MorePartitions more) {
         TopicImage topic = image.topic(more.topic());
         if (topic == null) {
@@ -53,6 +59,11 @@ public final class PartitionAddition {
         if (SchemaTopic.isProtected(image, topic.name())) {
             return SchemaTopic.refusal("add partitions to");
         }
+        Outcome writable = topic.validateNotMirrored();
+        return writable.succeeded() ? add(topic, more) : writable;
+    }
+
+    private Outcome add(TopicImage topic, MorePartitions more) {
         int present = topic.partitions().size();
         Outcome count = validateCount(more, present);
         if (!count.succeeded()) {

@@ -2,11 +2,15 @@ package barnabas.metadata;
 
 import barnabas.metadata.MetadataRecord.PartitionReassigned;
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
+import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the balancer moves the replicas; null if no move is under way, or if it is an operator's
  * @param manual whether an operator has placed the replicas, so that the balancer leaves them alone (rule W3)
  * @param placement where the operator has placed them, once the balancer has had to change that; otherwise empty
+ * @param era the first epoch of the newest era, whose voters are the {@code founders} (rule Y1); 0 unless a mirror has
+ *     created the partition
  */
 public record PartitionImage(
         int partition,
@@ -33,7 +39,8 @@ public record PartitionImage(
         int epoch,
         @Nullable MoveReason reason,
         boolean manual,
-        List<BrokerId> placement) {
+        List<BrokerId> placement,
+        int era) {
     /**
      * An initial voter of the partition.
      *
@@ -52,7 +59,7 @@ public record PartitionImage(
         }
     }
 
-    /** A partition without the fields of feature levels 3 and 4. */
+    /** A partition without the fields of feature levels 3 to 5. */
     public PartitionImage(
             int partition,
             List<BrokerId> replicas,
@@ -60,7 +67,7 @@ public record PartitionImage(
             List<BrokerId> adding,
             List<BrokerId> removing,
             int epoch) {
-        this(partition, replicas, founders, adding, removing, epoch, null, false, List.of());
+        this(partition, replicas, founders, adding, removing, epoch, null, false, List.of(), 0);
     }
 
     /** A new partition with these replicas and their data directories, as in Kafka's PartitionRegistration. */
@@ -92,7 +99,16 @@ public record PartitionImage(
                 })
                 .toList();
         return new PartitionImage(
-                partition, replicas, founders(replicas, directories), List.of(), List.of(), 0, null, manual, List.of());
+                partition,
+                replicas,
+                founders(replicas, directories),
+                List.of(),
+                List.of(),
+                0,
+                null,
+                manual,
+                List.of(),
+                0);
     }
 
     private static List<Founder> founders(List<BrokerId> replicas, List<Uuid> directories) {
@@ -171,6 +187,25 @@ public record PartitionImage(
                 epoch + 1,
                 moved.reason(),
                 moved.manual(),
-                moved.placement());
+                moved.placement(),
+                era);
+    }
+
+    /** Whether the partition is a copy that is not promoted yet. Its voters cannot change until then. */
+    public boolean isMirrored() {
+        return Eras.isMirrored(era);
+    }
+
+    /** Refuses a target that would change the voters of a mirrored partition. Their order may change. */
+    Outcome validateVotersAfter(List<BrokerId> target) {
+        return isMirrored() && !Set.copyOf(target).equals(Set.copyOf(replicas))
+                ? Outcome.refused(
+                        Errors.POLICY_VIOLATION, "The replicas of a mirrored partition stay until its promotion.")
+                : Outcome.DONE;
+    }
+
+    PartitionImage inEra(int firstEpoch) {
+        return new PartitionImage(
+                partition, replicas, founders, adding, removing, epoch, reason, manual, placement, firstEpoch);
     }
 }

@@ -1,18 +1,33 @@
 package barnabas.metadata;
 
+import barnabas.model.Eras;
+import barnabas.model.Outcome;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A topic. Its partitions are in the order of their numbers. {@code configs} has the configuration values that were set
  * for it, without defaults.
+ *
+ * @param mirrored null unless a mirror has created the topic, and still exists
  */
-public record TopicImage(Uuid id, String name, List<PartitionImage> partitions, Map<String, String> configs) {
+public record TopicImage(
+        Uuid id,
+        String name,
+        List<PartitionImage> partitions,
+        Map<String, String> configs,
+        @Nullable MirroredTopic mirrored) {
     public TopicImage {
         partitions = PartitionList.copyOf(partitions);
         configs = Map.copyOf(configs);
+    }
+
+    /** A topic that no mirror has created. */
+    public TopicImage(Uuid id, String name, List<PartitionImage> partitions, Map<String, String> configs) {
+        this(id, name, partitions, configs, null);
     }
 
     /** Null if there is no partition with this number. */
@@ -20,7 +35,46 @@ public record TopicImage(Uuid id, String name, List<PartitionImage> partitions, 
         return number < 0 || number >= partitions.size() ? null : partitions.get(number);
     }
 
+    /** Whether the topic is the copy of a mirror, and is not promoted yet. */
+    public boolean isMirrored() {
+        return mirrored != null && partitions.get(0).isMirrored();
+    }
+
+    /** Why its mirror does not copy a partition any more; null if there is no such stop. */
+    public @Nullable String stopOf(int partition) {
+        return mirrored == null ? null : mirrored.stops().get(partition);
+    }
+
+    /** Refuses a change if the topic is mirrored (rule Y9). */
+    public Outcome validateNotMirrored() {
+        return mirrored != null && isMirrored()
+                ? Outcome.refused(Errors.POLICY_VIOLATION, MirroredTopic.readOnly(name, mirrored.mirror()))
+                : Outcome.DONE;
+    }
+
     TopicImage withPartition(int number, PartitionImage changed) {
-        return new TopicImage(id, name, PartitionList.copyOf(partitions).with(number, changed), configs);
+        return withPartitions(PartitionList.copyOf(partitions).with(number, changed));
+    }
+
+    TopicImage withPartitions(List<PartitionImage> changed) {
+        return new TopicImage(id, name, changed, configs, mirrored);
+    }
+
+    TopicImage withConfigs(Map<String, String> changed) {
+        return new TopicImage(id, name, partitions, changed, mirrored);
+    }
+
+    TopicImage withMirrored(@Nullable MirroredTopic changed) {
+        return new TopicImage(id, name, partitions, configs, changed);
+    }
+
+    TopicImage withStop(int partition, String reason) {
+        return mirrored == null ? this : withMirrored(mirrored.withStop(partition, reason));
+    }
+
+    TopicImage promoted() {
+        return withPartitions(partitions.stream()
+                .map(partition -> partition.inEra(Eras.FIRST_PROMOTED))
+                .toList());
     }
 }

@@ -63,6 +63,9 @@ public final class FeatureLevel {
     /** From this level on, the cluster has a schema registry (rule R1). */
     public static final int SCHEMAS = 5;
 
+    /** From this level on, there are mirrors (rule Y1). */
+    public static final int MIRRORS = 5;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 5;
 

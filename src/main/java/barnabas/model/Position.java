@@ -16,9 +16,6 @@ public record Position(int epoch, long endOffset) implements Comparable<Position
 
     public static final Position START = new Position(NO_EPOCH, 0);
 
-    /** The epochs from here on are reserved, so no forced recovery may reach them. */
-    public static final int RESERVED_EPOCHS_FROM = 100_000_000;
-
     /** A number that each forced recovery raises, and that elections hardly ever do (rule U4). */
     public static int recoveriesBefore(int epoch) {
         return epoch / EPOCHS_PER_RECOVERY;

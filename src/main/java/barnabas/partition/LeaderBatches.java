@@ -10,6 +10,7 @@ import barnabas.records.ControlBatches;
 import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,13 +26,13 @@ record LeaderBatches(BrokerId self, InstantSource clock, Supplier<Membership> me
     }
 
     private ByteBuffer voters(Batch batch, Membership voters) {
-        return ControlBatches.voters(
-                batch.baseOffset(),
-                batch.epoch(),
-                clock.millis(),
-                voters.voters().stream()
-                        .map(voter -> new ControlBatches.Voter(voter.broker().value(), voter.directoryId()))
-                        .toList());
+        return ControlBatches.voters(batch.baseOffset(), batch.epoch(), clock.millis(), ofBatch(voters));
+    }
+
+    static List<ControlBatches.Voter> ofBatch(Membership voters) {
+        return voters.voters().stream()
+                .map(voter -> new ControlBatches.Voter(voter.broker().value(), voter.directoryId()))
+                .toList();
     }
 
     private ByteBuffer leaderChange(Batch batch) {

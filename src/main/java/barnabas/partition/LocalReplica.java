@@ -280,6 +280,11 @@ final class LocalReplica implements Replica {
     }
 
     @Override
+    public CopyTarget copyTarget() {
+        return new LocalCopyTarget(this, shared.blocking());
+    }
+
+    @Override
     public boolean leads() {
         return !closed && published.leads();
     }
@@ -385,7 +390,7 @@ final class LocalReplica implements Replica {
     }
 
     /** Asks the replica's actor. If the replica is closed, the answer is {@code whenClosed}. */
-    private <T> CompletionStage<T> ask(Function<CompletableFuture<T>, RaftCommand> question, T whenClosed) {
+    <T> CompletionStage<T> ask(Function<CompletableFuture<T>, RaftCommand> question, T whenClosed) {
         CompletableFuture<T> reply = new CompletableFuture<>();
         if (closed) {
             reply.complete(whenClosed);

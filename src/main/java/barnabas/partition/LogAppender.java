@@ -11,6 +11,7 @@ import barnabas.log.producer.Checkpoint;
 import barnabas.log.producer.ProducerStates;
 import barnabas.model.PartitionId;
 import barnabas.model.Position;
+import barnabas.records.BatchHeader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -165,7 +166,9 @@ final class LogAppender {
         for (BatchAppended batch : batches) {
             replayed.appended(batch);
             clientOffsets.appended(batch.header());
-            if (batch.header().baseOffset() > end.endOffset() || batch.header().hasGaps()) {
+            // Rule Y8: above the leader's high watermark, only a mirror's source can have removed records.
+            boolean isCompacted = batch.header().hasGaps() && batch.header().baseOffset() < persist.gapsBelow();
+            if (batch.header().baseOffset() > end.endOffset() || isCompacted) {
                 allowGapsBelow(persist.gapsBelow());
             }
             waiting.addLast(batch.after(end.endOffset()));
@@ -195,7 +198,7 @@ final class LogAppender {
         List<BatchAppended> batches = new ArrayList<>(waiting.size());
         long bytes = 0;
         while (!waiting.isEmpty()
-                && (batches.isEmpty() || bytes + waiting.getFirst().header().sizeInBytes() <= WRITE_BYTES_MAX)) {
+                && (batches.isEmpty() || fitsIntoWrite(waiting.getFirst().header(), bytes))) {
             BatchAppended next = waiting.removeFirst();
             bytes += next.header().sizeInBytes();
             batches.add(next);
@@ -203,6 +206,12 @@ final class LogAppender {
         trackWrite(bytes, batches.size());
         writing = true;
         to.tell(new LogWriter.Write(batches));
+    }
+
+    /** A write goes into one segment, whose index has 31 bits for an offset (rule Y8). */
+    private boolean fitsIntoWrite(BatchHeader next, long bytesBefore) {
+        return bytesBefore + next.sizeInBytes() <= WRITE_BYTES_MAX
+                && next.nextOffset() - writtenEnd <= Integer.MAX_VALUE;
     }
 
     private void trackWrite(long bytes, int batches) {

@@ -409,6 +409,10 @@ public final class PartitionReplica {
                     driver.reconfigure(settings);
                     return checkPhaseEnd(driver);
                 })
+                .onMessage(ReplicaCommand.LearnEra.class, learn -> {
+                    driver.learnEra();
+                    return checkPhaseEnd(driver);
+                })
                 .onMessage(ApplyRetention.class, apply -> {
                     driver.applyRetention(apply.settingsAreCurrent());
                     return Behaviors.same();

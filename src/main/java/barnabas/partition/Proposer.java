@@ -4,6 +4,8 @@ import barnabas.config.TopicSettings.TimestampType;
 import barnabas.consensus.Input;
 import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaLoop;
+import barnabas.metadata.MirroredTopic;
+import barnabas.model.PartitionId;
 import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class Proposer {
     private final ReplicaContext shared;
+    private final PartitionId id;
     private final RaftNode node;
     private final ReplicaLoop<BatchBytes> loop;
     private final RaftOutputs outputs;
@@ -35,6 +38,7 @@ final class Proposer {
             ClientRequests requests,
             LeaderBatches leaderBatches) {
         this.shared = storage.shared();
+        this.id = storage.id();
         this.node = node;
         this.loop = loop;
         this.outputs = outputs;
@@ -69,6 +73,7 @@ final class Proposer {
                     refuse();
                     return;
                 }
+                case READ_ONLY -> refuseAsMirrored();
                 case PARKED -> {
                     requests.markers().refuseWaiting();
                     outputs.scheduleExpiry();
@@ -104,6 +109,16 @@ final class Proposer {
             requests.refuseWaiting();
         } else {
             requests.refuseWaitingLater();
+        }
+    }
+
+    /** Rule Y9. No transaction of this cluster has a batch here, so none needs a marker. */
+    private void refuseAsMirrored() {
+        requests.markers().take().forEach(marker -> marker.reply().complete(Errors.NONE));
+        String mirror = shared.eras().apply(id).map(MirrorEra::mirror).orElse("");
+        for (Produce next = requests.next(); next != null; next = requests.next()) {
+            requests.removeNext();
+            ClientRequests.refuse(next, Errors.POLICY_VIOLATION, MirroredTopic.readOnly(id.topic(), mirror));
         }
     }
 

@@ -11,6 +11,7 @@ import barnabas.transaction.JoinRequest;
 import barnabas.transaction.JoinResult;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -100,6 +101,13 @@ sealed interface RaftCommand extends ReplicaCommand {
 
     record StoreFailed(RemotePartition leadership, Throwable cause) implements OfStore {}
 
+    /** A request of a mirror's copier, see {@link CopyTarget}. */
+    sealed interface OfMirror extends RaftCommand {}
+
+    record FindCopyEnd(CompletableFuture<Optional<Copies.WrittenLog>> reply) implements OfMirror {}
+
+    record Copy(CopyTarget.Copy copy, CompletableFuture<CopyTarget.Result> reply) implements OfMirror {}
+
     /** Answers a command that will not be carried out. */
     static void refuse(RaftCommand command, Errors error) {
         if (command instanceof DeleteRecords delete) {
@@ -114,6 +122,10 @@ sealed interface RaftCommand extends ReplicaCommand {
             describe.reply().complete(new Replica.Producers(Errors.NOT_LEADER_OR_FOLLOWER, List.of()));
         } else if (command instanceof EndTransaction end) {
             end.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
+        } else if (command instanceof FindCopyEnd find) {
+            find.reply().complete(Optional.empty());
+        } else if (command instanceof Copy copy) {
+            copy.reply().complete(CopyTarget.Result.REFUSED);
         } else if (command instanceof Received incoming) {
             incoming.done().run();
         }

@@ -49,6 +49,9 @@ final class RaftDriver {
     private final LeadershipTransfers transfers;
     private final FlushChanges flushChanges;
     private final Tiering tiering;
+
+    /** Null unless a mirror has created the partition. */
+    private final @Nullable Copies copies;
     /** This replica will get {@link RaftCommand.Tick#PROPOSE}. */
     private boolean proposalScheduled;
 
@@ -77,12 +80,19 @@ final class RaftDriver {
         this.transfers = new LeadershipTransfers(shared.brokerId(), node, outputs, requests);
         this.flushChanges = new FlushChanges(storage, mailbox, appender);
         this.tiering = new Tiering(shared, id, mailbox, node, appender, outputs);
+        this.copies = shared.eras().apply(id).isPresent() ? new Copies(node, loop, outputs, appender) : null;
     }
 
     /** From here on, readers see each change. */
     void publishTo(LocalReplica local) {
         outputs.readers().begin(local, link);
+        learnEra();
         input(new Input.MinInsync(outputs.readers().settings().minInsyncReplicas()));
+    }
+
+    /** Rule Y2. */
+    void learnEra() {
+        shared.eras().apply(id).ifPresent(era -> input(new Input.Era(era.firstEpoch(), era.voters())));
     }
 
     private void input(Input input) {
@@ -112,9 +122,23 @@ final class RaftDriver {
         if (!leads()) {
             proposer.leadershipLost();
         }
+        if (copies != null) {
+            continueMirrored(copies);
+        }
         proposer.proposeWaiting();
         outputs.checkInSyncIfDue();
         tiering.afterStep();
+    }
+
+    private void continueMirrored(Copies ofMirror) {
+        long logStart = ofMirror.afterStep();
+        if (logStart > 0) {
+            loop.input(deletionBelow(logStart));
+        }
+        if (!node.logNamesVoters() && node.awaitsPromotionBatch(outputs.context())) {
+            PromotionBatches promotion = new PromotionBatches(appender.producers(), leaderBatches);
+            loop.input(promotion.input(), promotion);
+        }
     }
 
     // what the actor asks
@@ -184,6 +208,9 @@ final class RaftDriver {
         requests.completeTransfer(Errors.NOT_LEADER_OR_FOLLOWER);
         appender.abandon();
         tiering.end();
+        if (copies != null) {
+            copies.end();
+        }
         outputs.end();
     }
 
@@ -228,9 +255,22 @@ final class RaftDriver {
         } else if (command instanceof RaftCommand.DescribeProducers describe) {
             describe.reply()
                     .complete(new Producers(Errors.NONE, appender.producers().active()));
+        } else if (command instanceof RaftCommand.OfMirror ofMirror) {
+            handleOfMirror(ofMirror);
         } else {
             throw new IllegalArgumentException(
                     "unknown command=" + command.getClass().getName());
+        }
+    }
+
+    private void handleOfMirror(RaftCommand.OfMirror command) {
+        if (copies == null) {
+            RaftCommand.refuse(command, Errors.NOT_LEADER_OR_FOLLOWER);
+        } else if (command instanceof RaftCommand.FindCopyEnd find) {
+            find.reply().complete(copies.writtenLog());
+        } else if (command instanceof RaftCommand.Copy copy) {
+            copies.append(copy.copy(), copy.reply());
+            processPending();
         }
     }
 
@@ -350,7 +390,7 @@ final class RaftDriver {
      */
     private Set<BrokerId> committedVoters() {
         Set<BrokerId> voters = new HashSet<>();
-        if (outputs.serves() && node.membershipCommitted()) {
+        if (outputs.serves() && node.logNamesVoters() && node.membershipCommitted()) {
             node.membership().voters().forEach(voter -> voters.add(voter.broker()));
         }
         return voters;
@@ -376,20 +416,22 @@ final class RaftDriver {
         long offset = delete.offset() == -1 ? outputs.readers().latestOffset() : delete.offset();
         if (!outputs.serves()) {
             delete.reply().complete(new DeletedRecords(Errors.NOT_LEADER_OR_FOLLOWER, -1));
+        } else if (!node.logNamesVoters()) {
+            delete.reply().complete(new DeletedRecords(Errors.POLICY_VIOLATION, -1)); // rule Y9
         } else if (offset < 0 || offset > highWatermark()) {
             delete.reply().complete(new DeletedRecords(Errors.OFFSET_OUT_OF_RANGE, -1));
         } else {
             requests.awaitDeletion(offset, delete.reply());
-            deleteBelow(offset);
+            input(deletionBelow(offset));
         }
     }
 
     /** Rule U6. The broker's own logs are never tiered, and keep their one start. */
-    private void deleteBelow(long logStart) {
+    private Input deletionBelow(long logStart) {
         boolean mayBeTiered = shared.directory().meta().formatVersion() >= FeatureLevel.TIERING
                 && !InternalTopicNames.isInternal(id.topic())
                 && !id.equals(PartitionId.METADATA);
-        input(new Input.DeleteRecords(logStart, mayBeTiered));
+        return new Input.DeleteRecords(logStart, mayBeTiered);
     }
 
     /** Hands the leadership to the follower that has most of the log. */
@@ -420,7 +462,8 @@ final class RaftDriver {
             shared.diskAnswers().incrementAndGet();
             appender.flushed(flushed.endOffset()).forEach(this::input);
         } else if (event instanceof ReplicaEvent.StartDue due && leads()) {
-            deleteBelow(tiering.onRetention(due));
+            long logStart = tiering.onRetention(due);
+            input(deletionBelow(node.logNamesVoters() ? logStart : 0)); // rule Y10
         } else if (event instanceof ReplicaEvent.Cleaned cleaned) {
             upkeep.compacted(cleaned);
             if (cleaned.damage() != null) {

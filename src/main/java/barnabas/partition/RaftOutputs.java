@@ -13,6 +13,7 @@ import barnabas.journal.PartitionEvent.BatchAppended;
 import barnabas.log.producer.Checkpoint;
 import barnabas.log.producer.CheckpointFile;
 import barnabas.log.producer.ProducerStates;
+import barnabas.model.Eras;
 import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import barnabas.replication.RaftLink;
@@ -190,6 +191,10 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
 
     @Override
     public void store(Output.Store store) {
+        if (Eras.isMirrored(store.state().term())) {
+            // Rule Y4: after a crash, no batch of a new leader may come that commits all this again.
+            upkeep.recordCommitted(status().highWatermark());
+        }
         CompletionStage<?> stored = storage.store(store.state());
         upkeep.setPendingStore(stored);
         mailbox.whenDone(stored, (state, failed) -> new RaftCommand.Stored(store.sequence(), failed));

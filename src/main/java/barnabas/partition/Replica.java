@@ -125,6 +125,11 @@ public interface Replica {
         return RecordsInStore.NONE;
     }
 
+    /** Where a mirror appends the batches of its source. */
+    default CopyTarget copyTarget() {
+        return CopyTarget.NONE;
+    }
+
     /**
      * Whether this replica follows a live leader and is in sync with it, so that it soon has what the leader commits.
      * At the high watermark of any other follower, a client could wait for records that never arrive (rule T2).
@@ -215,7 +220,7 @@ public interface Replica {
 
     /**
      * The brokers whose replicas vote. Empty unless this replica leads and no change of the membership is under way
-     * (rule M4). Never fails.
+     * (rule M4). A mirrored partition has none until its promotion batch is committed. Never fails.
      */
     CompletionStage<Set<BrokerId>> committedVoters();
 

@@ -10,6 +10,7 @@ import java.util.Set;
 public sealed interface ReplicaCommand
         permits ReplicaCommand.Reconfigure,
                 ReplicaCommand.Retarget,
+                ReplicaCommand.LearnEra,
                 ReplicaCommand.ApplyRetention,
                 ReplicaCommand.Compact,
                 ReplicaCommand.Stop,
@@ -27,6 +28,9 @@ public sealed interface ReplicaCommand
             this(voters, learners, Set.of());
         }
     }
+
+    /** The metadata may have a newer era of this mirrored partition. A replica also looks whenever it opens (rule Y2). */
+    record LearnEra() implements ReplicaCommand {}
 
     /**
      * Deletes segments that are too old or exceed the size limit, and forgets producers that have been silent for too

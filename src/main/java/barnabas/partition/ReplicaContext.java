@@ -16,6 +16,7 @@ import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.replication.ReplicationLinks;
 import barnabas.tier.TieredStorage;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -27,6 +28,7 @@ import java.util.function.Function;
  * @param diskAnswers counts the flushes and stores that have ended, to tell a busy disk from one that hangs (rule T1)
  * @param blocking runs everything that may block
  * @param founders the first voters of a partition; {@link Membership#NONE} if this data directory was not among them
+ * @param eras the newest era of a partition; empty unless a mirror has created the partition
  * @param throttle limits the traffic to replicas that do not vote yet
  * @param feeds limits the memory for batches that followers do not have yet
  * @param producers limits how many idempotent producers are remembered
@@ -48,6 +50,7 @@ public record ReplicaContext(
         ReplicaRegistry registry,
         ReplicationLinks links,
         Function<PartitionId, Membership> founders,
+        Function<PartitionId, Optional<MirrorEra>> eras,
         FeedThrottle throttle,
         FeedMemory feeds,
         Events events,

@@ -25,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -96,11 +97,14 @@ record ReplicaOpening(ReplicaStorage storage) {
             replayed.retainControlOffsets(memberships.keySet());
             LogOrigin origin = log.origin();
             Position base = origin.position();
-            Membership created = origin.voters().isEmpty()
-                    ? storage.shared().founders().apply(storage.id())
-                    : membership(origin.voters());
-            Membership latest =
+            Optional<MirrorEra> era = storage.shared().eras().apply(storage.id());
+            Membership initial = era.isPresent() // rule Y2
+                    ? Membership.NONE
+                    : storage.shared().founders().apply(storage.id());
+            Membership created = origin.voters().isEmpty() ? initial : membership(origin.voters());
+            Membership ofLog =
                     memberships.isEmpty() ? created : memberships.lastEntry().getValue();
+            Membership latest = ofLog.size() == 0 && era.isPresent() ? era.get().voters() : ofLog;
             return new RestoredState(
                     storage.shared().self(),
                     new HardState(state.term(), vote(state), recordedStarts(state, origin)),

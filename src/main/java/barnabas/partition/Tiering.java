@@ -168,7 +168,8 @@ final class Tiering {
 
     /** Rule U34: the lease shows that each later leader lists the store after this generation has begun. */
     private void deleteCopiesBefore(RemotePartition leading, int generation) {
-        if (mayDeleteCopies() && node.admission(outputs.context()) == RaftNode.Admission.OPEN) {
+        RaftNode.Admission admission = node.admission(outputs.context());
+        if (mayDeleteCopies() && (admission == RaftNode.Admission.OPEN || admission == RaftNode.Admission.READ_ONLY)) {
             await(
                     leading,
                     leading.deleteCopiesBefore(generation, appender.view()),

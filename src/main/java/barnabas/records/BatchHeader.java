@@ -43,6 +43,10 @@ public record BatchHeader(
     public static final byte MAGIC = 2;
     public static final long NO_TIMESTAMP = -1;
     public static final long NO_PRODUCER_ID = -1;
+
+    /** Marks the promotion batch in its header, which is all that a replay reads (rule Y17). */
+    static final long PROMOTION_PRODUCER_ID = -2;
+
     public static final int NO_SEQUENCE = -1;
     public static final int NO_EPOCH = -1;
 
@@ -143,6 +147,16 @@ public record BatchHeader(
         return (attributes & (CONTROL | TRANSACTIONAL)) == CONTROL;
     }
 
+    /** Whether this batch ends the copy of a mirror's source. The producers before it are another cluster's (rule Y18). */
+    public boolean isPromotion() {
+        return producerId == PROMOTION_PRODUCER_ID && isRaftControl();
+    }
+
+    /** Whether this batch only takes the offsets of a gap in a mirror's source (rule Y8). */
+    public boolean isFiller() {
+        return recordCount == 0 && !hasProducerId() && maxTimestamp == NO_TIMESTAMP;
+    }
+
     /**
      * Whether {@link #baseTimestamp} is the time after which compaction may remove the batch's tombstones (KIP-534).
      */
@@ -156,6 +170,11 @@ public record BatchHeader(
      */
     public boolean hasGaps() {
         return recordCount <= lastOffsetDelta;
+    }
+
+    /** Whether compaction has changed the batch's bytes. */
+    public boolean isCompacted() {
+        return hasGaps() || hasDeleteHorizon();
     }
 
     /**
@@ -186,6 +205,12 @@ public record BatchHeader(
     /** Whether these fields can belong to a batch at all. This does not check the CRC. */
     public boolean isPlausible() {
         return magic == MAGIC && sizeInBytes >= SIZE && lastOffsetDelta >= 0 && baseOffset >= 0;
+    }
+
+    /** Whether the bytes begin with a message of the formats before v2, which can be shorter than this header. */
+    public static boolean hasOlderFormat(ByteBuffer bytes) {
+        int at = bytes.position() + MAGIC_AT;
+        return at < bytes.limit() && bytes.get(at) >= 0 && bytes.get(at) < MAGIC;
     }
 
     /** Whether the batch at this position matches its CRC. The whole batch must be in the buffer. */

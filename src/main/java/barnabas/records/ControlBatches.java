@@ -54,6 +54,24 @@ public final class ControlBatches {
                 .buffer();
     }
 
+    /** Creates the first batch that names the voters of a mirrored partition (rule Y17). */
+    public static ByteBuffer promotion(long baseOffset, int leaderEpoch, long timestamp, List<Voter> voters) {
+        ByteBuffer batch = voters(baseOffset, leaderEpoch, timestamp, voters);
+        BatchHeader.stampProducer(
+                batch, batch.position(), BatchHeader.PROMOTION_PRODUCER_ID, (short) -1, BatchHeader.NO_SEQUENCE);
+        return batch;
+    }
+
+    /** Creates the marker with which a promotion aborts a transaction of the source (rule Y17). */
+    public static ByteBuffer abortMarker(
+            long baseOffset, int leaderEpoch, long timestamp, long producerId, short producerEpoch) {
+        // No coordinator of this cluster knows the transaction, so any coordinator epoch will do.
+        ByteBuffer batch = endMarker(timestamp, producerId, producerEpoch, new EndMarker(false, 0));
+        BatchHeader.stampOffset(batch, batch.position(), baseOffset);
+        BatchHeader.stampEpoch(batch, batch.position(), leaderEpoch);
+        return batch;
+    }
+
     private static VotersRecord.Voter message(Voter voter) {
         return new VotersRecord.Voter()
                 .setVoterId(voter.brokerId())

@@ -15,6 +15,7 @@ import barnabas.broker.ClockWatch;
 import barnabas.broker.ClusterLeaders;
 import barnabas.broker.ClusterView;
 import barnabas.broker.CoordinatorStarts;
+import barnabas.broker.InitialVoters;
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
@@ -165,6 +166,7 @@ final class NodeParts {
                 tiering,
                 balancing,
                 schemas,
+                new NodeMirrors(core),
                 new NodeTopics(core, balancing, schemas, produceGate),
                 new NodeMonitoring(core, readiness, settings, coordinators, queues, tiering, balancing));
         this.coordinatorKinds = new CoordinatorKinds(
@@ -199,6 +201,7 @@ final class NodeParts {
                 directory,
                 links,
                 metadata::initialVoters,
+                id -> InitialVoters.era(cache.image(), id, storage.self()),
                 new FeedThrottle(new ReplicationQuotas(config.brokerId(), cache, directory)),
                 new FeedMemory(Runtime.getRuntime().maxMemory() / FEEDS_HEAP_DIVISOR),
                 storage.events(),

@@ -23,6 +23,7 @@ import barnabas.metadata.ImageReplay;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
 import barnabas.model.PartitionId;
 import barnabas.model.Position;
 import barnabas.model.TopicIdPartition;
@@ -106,6 +107,13 @@ public final class Recovery implements AutoCloseable {
     private final Set<BrokerId> lost;
     private final SegmentFiles files = new SegmentFiles(64);
     private final List<PartitionPlan> plans = new ArrayList<>();
+
+    /** The partitions that a mirror has created. Their epochs are above those of all others (rule Y1). */
+    private final Set<PartitionId> ofMirrors = new HashSet<>();
+
+    /** Those among them whose logs have no promotion batch. */
+    private final Set<PartitionId> mirrored = new HashSet<>();
+
     private final NodeConfig config;
     private final NodeStorage storage;
     private final RecoveryStore store;
@@ -177,7 +185,10 @@ public final class Recovery implements AutoCloseable {
         MetadataImage image;
         try (PartitionLog log = openLog(PartitionId.METADATA)) {
             image = replayImage(log.view());
-            plans.add(planFor(PartitionId.METADATA, log, storage.founders().voters()));
+            plans.add(planFor(
+                    PartitionId.METADATA,
+                    log,
+                    votersInLog(log).orElse(storage.founders().voters())));
         } catch (IOException damaged) {
             throw new ConfigException(
                     "the metadata log cannot be read, and recovery is impossible without it: " + damaged.getMessage(),
@@ -207,10 +218,20 @@ public final class Recovery implements AutoCloseable {
     /** Without a folder, the log is empty. The partition needs a leader all the same. */
     private PartitionPlan planFor(PartitionId id, TopicImage topic, MetadataImage image) {
         try (PartitionLog log = openLog(id)) {
-            PartitionPlan plan = planFor(id, log, InitialVoters.listFor(image, id, self));
-            if (plan.verdict() == Verdict.RECOVER) {
-                BrokerConfigLayers defaults = image.configLayers(self.broker(), BrokerKeys.of(config));
-                store.compare(id, log.view(), TopicConfigs.settings(topic.configs(), defaults));
+            Optional<List<ReplicaId>> inLog = votersInLog(log);
+            PartitionPlan plan = planFor(id, log, inLog.orElse(InitialVoters.listFor(image, id, self)));
+            if (plan.verdict() != Verdict.RECOVER) {
+                return plan;
+            }
+            BrokerConfigLayers defaults = image.configLayers(self.broker(), BrokerKeys.of(config));
+            store.compare(id, log.view(), TopicConfigs.settings(topic.configs(), defaults));
+            if (InitialVoters.era(image, id, self).isPresent()) {
+                ofMirrors.add(id);
+                if (inLog.isEmpty()) {
+                    mirrored.add(id);
+                    String reason = plan.reason() + "; it is promoted, so its mirror copies no more records into it";
+                    return new PartitionPlan(id, plan.verdict(), plan.voters(), plan.end(), reason);
+                }
             }
             return plan;
         } catch (IOException damaged) {
@@ -219,8 +240,7 @@ public final class Recovery implements AutoCloseable {
         }
     }
 
-    private PartitionPlan planFor(PartitionId id, PartitionLog log, List<ReplicaId> initialVoters) throws IOException {
-        List<ReplicaId> voters = voters(log, initialVoters);
+    private PartitionPlan planFor(PartitionId id, PartitionLog log, List<ReplicaId> voters) {
         BrokerId here = self.broker();
         List<ReplicaId> left = voters.stream()
                 .filter(voter -> voter.equals(self) || (!voter.broker().equals(here) && !lost.contains(voter.broker())))
@@ -274,18 +294,12 @@ public final class Recovery implements AutoCloseable {
                 storage.flushLog());
     }
 
-    /**
-     * The newest membership in the log. If there is none, that at the log's start, or else the voters with which the
-     * partition was created (rule L3).
-     */
-    private static List<ReplicaId> voters(PartitionLog log, List<ReplicaId> initialVoters) throws IOException {
+    /** The newest membership in the log, or else that at the log's start (rule L3). Empty if the log names none. */
+    private static Optional<List<ReplicaId>> votersInLog(PartitionLog log) throws IOException {
         LogView view = log.view();
-        List<Vote> atStart = log.origin().voters();
-        List<ReplicaId> voters = atStart.isEmpty()
-                ? initialVoters
-                : atStart.stream()
-                        .map(voter -> ReplicaId.of(voter.broker(), voter.directoryId()))
-                        .toList();
+        List<ReplicaId> voters = log.origin().voters().stream()
+                .map(voter -> ReplicaId.of(voter.broker(), voter.directoryId()))
+                .toList();
         List<Long> controls = new ArrayList<>();
         view.forEachHeader(view.startOffset(), header -> {
             if (header.isControl()) {
@@ -301,7 +315,7 @@ public final class Recovery implements AutoCloseable {
                         .toList();
             }
         }
-        return voters;
+        return voters.isEmpty() ? Optional.empty() : Optional.of(voters);
     }
 
     private static ByteBuffer batch(LogView view, long offset) throws IOException {
@@ -342,10 +356,11 @@ public final class Recovery implements AutoCloseable {
         List<PartitionPlan> wanted =
                 plans.stream().filter(PartitionPlan::needsChange).toList();
         for (PartitionPlan plan : wanted) {
-            if (plan.verdict() == Verdict.RECOVER && nextEpoch(plan) >= Position.RESERVED_EPOCHS_FROM) {
+            int endOfEra = ofMirrors.contains(plan.partition()) ? Eras.END_OF_PROMOTED : Eras.FIRST_MIRRORED;
+            if (plan.verdict() == Verdict.RECOVER && nextEpoch(plan) >= endOfEra) {
                 throw new ConfigException("partition " + plan.partition() + " would need the epoch " + nextEpoch(plan)
                         + " to get above those of its log and of the store, but epochs end at "
-                        + Position.RESERVED_EPOCHS_FROM);
+                        + endOfEra);
             }
         }
         try {
@@ -383,7 +398,8 @@ public final class Recovery implements AutoCloseable {
     private long nextEpoch(PartitionPlan plan) {
         int term = storage.stateLog().state(plan.partition().topicIdPartition()).term();
         int highest = Math.max(Math.max(term, plan.end().epoch()), store.highestEpoch(plan.partition()));
-        return (long) highest + Position.EPOCHS_PER_RECOVERY;
+        int lowest = ofMirrors.contains(plan.partition()) ? Eras.FIRST_PROMOTED : Position.NO_EPOCH;
+        return (long) Math.max(lowest, highest) + Position.EPOCHS_PER_RECOVERY;
     }
 
     private void recover(PartitionId id, int epoch) throws IOException {
@@ -395,7 +411,11 @@ public final class Recovery implements AutoCloseable {
                             .sound(state.bootId()))
                     .toCompletableFuture()
                     .join();
-            ForcedMembership.append(log, epoch, List.of(vote), System.currentTimeMillis());
+            if (mirrored.contains(id)) {
+                ForcedMembership.promote(log, epoch, List.of(vote), System.currentTimeMillis());
+            } else {
+                ForcedMembership.append(log, epoch, List.of(vote), System.currentTimeMillis());
+            }
             long end = log.endOffset();
             storage.stateLog()
                     .update(id.topicIdPartition(), state -> state.withFlushed(end))

@@ -44,7 +44,7 @@ enum Difference {
     }
 
     private static boolean isCompacted(BatchHeader batch) {
-        return batch.hasGaps() || batch.hasDeleteHorizon();
+        return batch.isCompacted();
     }
 
     Difference orWorse(Difference other) {

@@ -1,5 +1,6 @@
 package barnabas.tier;
 
+import barnabas.model.Eras;
 import barnabas.model.LeaderEpochs;
 import barnabas.model.Position;
 import java.util.ArrayList;
@@ -113,7 +114,7 @@ public record RemoteLog(List<RemoteSegment> segments) {
         return ways.headMap(gapEnd, false).descendingKeySet().stream()
                 .filter(before -> before.endOffset() < gapEnd.endOffset())
                 .findFirst()
-                .filter(before -> gapEnd.epoch() - before.epoch() < JUMP_MIN)
+                .filter(before -> Eras.distance(before.epoch(), gapEnd.epoch()) < JUMP_MIN)
                 .orElse(null);
     }
 

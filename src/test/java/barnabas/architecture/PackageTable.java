@@ -42,6 +42,7 @@ public final class PackageTable {
             Map.entry("queue", pure(1)),
             Map.entry("schema", pure(1)),
             Map.entry("balance", pure(2)),
+            Map.entry("mirror", pure(2)),
             Map.entry("store", level(0, "model")),
             Map.entry("sockets", level(0)),
             Map.entry("tls", level(0, "input")),

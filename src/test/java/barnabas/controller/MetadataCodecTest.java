@@ -87,7 +87,8 @@ class MetadataCodecTest {
                 plain.epoch(),
                 reason,
                 manual,
-                brokers(placement));
+                brokers(placement),
+                0);
     }
 
     @Test

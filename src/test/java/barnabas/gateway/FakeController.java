@@ -11,6 +11,7 @@ import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.CreatedTopic;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
+import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;
 import barnabas.metadata.PartitionImage;
@@ -166,6 +167,11 @@ public final class FakeController implements ControllerApi {
 
     @Override
     public CompletionStage<Outcome> createSchemaTopic(Duration timeout) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<List<Outcome>> changeMirrors(List<MirrorChange> changes, Duration timeout) {
         throw new UnsupportedOperationException();
     }
 

@@ -121,6 +121,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 this,
                 links,
                 id -> founders(initialVoters.get()),
+                id -> Optional.empty(),
                 new FeedThrottle(rates()),
                 new FeedMemory(1 << 20),
                 event -> {

@@ -51,6 +51,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     private boolean contradicted;
     private long wakeAtMs = Output.NO_WAKE;
     private long highWatermark;
+    private int firstEpochOfEra;
     private RaftNode.Kind kind = RaftNode.Kind.FOLLOWER;
     /** The lease that readers see. */
     private Optional<LeaseCondition> lease = Optional.empty();
@@ -106,6 +107,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     }
 
     private Entry made(Entry entry) {
+        replicaSet.mirror().ifPresent(mirror -> mirror.requireOwnBatchFits(entry));
         replicaSet.history().made(node.id, entry);
         return entry;
     }
@@ -125,6 +127,9 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     @Override
     public void processed(Input input, StepContext context) {
         kind = replica.kind();
+        if (input instanceof Input.Era era) {
+            firstEpochOfEra = Math.max(firstEpochOfEra, era.firstEpoch());
+        }
     }
 
     @Override
@@ -137,6 +142,10 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
         node.announce(leadership.epoch(), leadership.leads());
         if (leadership.leads()) {
             replicaSet.history().elected(node.id, disk.self, leadership.epoch(), logOf(status()));
+            replicaSet
+                    .mirror()
+                    .ifPresent(mirror ->
+                            mirror.requireEraKnown(leadership.epoch(), firstEpochOfEra, writes.lastHandedOut()));
             waiting.clear();
         }
     }
@@ -347,7 +356,7 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
             return;
         }
         switch (replica.admission(node.context())) {
-            case CLOSED -> request.answer().accept(Request.Answer.NOT_LEADER);
+            case CLOSED, READ_ONLY -> request.answer().accept(Request.Answer.NOT_LEADER);
             case PARKED -> {
                 if (parked.size() < PARKED_MAX) {
                     parked.add(request);
@@ -387,6 +396,33 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
         while (!gone && !parked.isEmpty() && replica.admission(node.context()) != RaftNode.Admission.PARKED) {
             produce(parked.poll());
         }
+    }
+
+    void copy(Input.Copy copy) {
+        input(copy, (batch, previous, persist) -> {
+            if (!(batch.control() instanceof Control.Data)) {
+                return own(batch, previous, persist);
+            }
+            Entry entry = new Entry(batch, previous, Entry.NOBODY, 0, world.number());
+            long offsetAtSource = copy.expectedEnd() + batch.baseOffset() - persist.expectedEnd();
+            replicaSet.mirror().orElseThrow().requireCopyFits(entry, offsetAtSource);
+            replicaSet.history().made(node.id, entry);
+            return entry;
+        });
+    }
+
+    boolean awaitsPromotionBatch() {
+        return !gone && replica.awaitsPromotionBatch(node.context());
+    }
+
+    void promote(int openTransactions) {
+        input(
+                new Input.Promote(openTransactions),
+                (batch, previous, persist) -> made(new Entry(batch, previous, Entry.NOBODY, 0, world.number())));
+    }
+
+    int lastEpochInLog() {
+        return writes.lastHandedOut().epoch();
     }
 
     void delete(long offset) {

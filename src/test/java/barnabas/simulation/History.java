@@ -8,8 +8,10 @@ import barnabas.model.Position;
 import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -29,6 +31,7 @@ final class History {
     private final Map<Integer, ReplicaId> leaders = new HashMap<>();
     private final TreeMap<Long, Entry> committed = new TreeMap<>();
     private final Map<Acked, Long> where = new HashMap<>();
+    private final Set<Long> localStarts = new HashSet<>();
     private final long[] seenTo;
     private final List<String> story = new ArrayList<>();
     private final World world;
@@ -138,6 +141,13 @@ final class History {
         for (int i = disk.indexOf(covered); i < entries.size(); i++) {
             Entry entry = entries.get(i);
             if (entry.batch().nextOffset() > to) {
+                // Another replica's log start can lie within a batch, and can become this one's high watermark (rule
+                // M6).
+                covered = same(entry, committed.get(entry.batch().baseOffset()))
+                                && entry.batch().baseOffset() <= covered
+                                && localStarts.contains(to)
+                        ? to
+                        : covered;
                 break;
             }
             Entry before = committed.putIfAbsent(entry.batch().baseOffset(), entry);
@@ -215,6 +225,7 @@ final class History {
 
     /** Rules U5, U6: only a deletion raises the log start, whatever becomes of the local start. */
     void began(int node, Starts starts) {
+        localStarts.add(starts.localStart());
         if (starts.logStart() > deletionAskedTo) {
             throw broken("remote records deleted: node=" + node + " has " + starts + " when asked=" + deletionAskedTo);
         }

@@ -8,6 +8,7 @@ import barnabas.consensus.RuleBook;
 import barnabas.model.BrokerId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -21,10 +22,19 @@ final class ReplicaSet {
     private final History history;
     private final Faults faults;
     private final Membership created;
+    private final Optional<Mirror> mirror;
     private List<ReplicaId> target;
     private long directories;
 
     ReplicaSet(World world, Scenario scenario, RuleBook rules, Flaw flaw) {
+        this(world, scenario, rules, flaw, false);
+    }
+
+    static ReplicaSet mirrored(World world, Scenario scenario, RuleBook rules) {
+        return new ReplicaSet(world, scenario, rules, Flaw.NONE, true);
+    }
+
+    private ReplicaSet(World world, Scenario scenario, RuleBook rules, Flaw flaw, boolean isMirrored) {
         this.world = world;
         this.scenario = scenario;
         this.rules = rules;
@@ -37,7 +47,8 @@ final class ReplicaSet {
             all.add(newReplica(id));
         }
         target = List.copyOf(all.subList(0, scenario.voters()));
-        created = new Membership(target);
+        created = isMirrored ? Membership.NONE : new Membership(target);
+        mirror = isMirrored ? Optional.of(new Mirror(world, this, new Membership(target))) : Optional.empty();
         for (int id = 0; id < nodes.length; id++) {
             nodes[id] = new Node(id, world, this, new Disk(all.get(id), created), flaw);
         }
@@ -115,6 +126,10 @@ final class ReplicaSet {
 
     Faults faults() {
         return faults;
+    }
+
+    Optional<Mirror> mirror() {
+        return mirror;
     }
 
     RuleBook rules() {

@@ -18,7 +18,7 @@ final class Simulation {
      */
     static final long SERVES_AGAIN_MS = 10_000;
 
-    private static final long CHECK_MS = 50;
+    static final long CHECK_MS = 50;
     private static final int PRODUCERS = 3;
 
     /** The result of a simulation. */
@@ -42,9 +42,13 @@ final class Simulation {
     }
 
     Simulation(World world, Scenario scenario, RuleBook rules, Flaw flaw) {
+        this(world, scenario, new ReplicaSet(world, scenario, rules, flaw));
+    }
+
+    Simulation(World world, Scenario scenario, ReplicaSet replicaSet) {
         this.world = world;
         this.scenario = scenario;
-        replicaSet = new ReplicaSet(world, scenario, rules, flaw);
+        this.replicaSet = replicaSet;
     }
 
     void start() {
@@ -78,10 +82,19 @@ final class Simulation {
         start();
         replicaSet.faults().begin();
         runUntil(scenario.faultsUntilMs());
+        return awaitServing();
+    }
+
+    /** A leader whose disk hangs steps down only after a while. */
+    long servesAgainMs() {
+        return SERVES_AGAIN_MS + (scenario.leavesOneStuck() ? Settings.DEFAULT.hungDiskMs() : 0);
+    }
+
+    /** Call this after the last fault. */
+    Result awaitServing() {
         long lastFaultMs = world.nowMs();
         long[] before = producers.stream().mapToLong(Producer::acked).toArray();
-        // A leader whose disk hangs steps down only after this time.
-        long servesAgainMs = SERVES_AGAIN_MS + (scenario.leavesOneStuck() ? Settings.DEFAULT.hungDiskMs() : 0);
+        long servesAgainMs = servesAgainMs();
         while (!settled(before)) {
             if (world.nowMs() - lastFaultMs > servesAgainMs) {
                 throw replicaSet.history().stuck(state());
@@ -159,7 +172,7 @@ final class Simulation {
         return true;
     }
 
-    private String state() {
+    String state() {
         StringBuilder all = new StringBuilder(scenario + " target=" + replicaSet.target());
         for (Node node : replicaSet.nodes()) {
             all.append("\n  node=")

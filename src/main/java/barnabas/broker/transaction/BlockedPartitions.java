@@ -1,6 +1,7 @@
 package barnabas.broker.transaction;
 
 import barnabas.log.producer.ProducerStates.Active;
+import barnabas.model.Eras;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
 import barnabas.transaction.EndRequest;
@@ -57,8 +58,11 @@ final class BlockedPartitions {
         this.longestMs = longest.toMillis();
     }
 
+    /** The transactions of a mirrored partition are those of the source's coordinators (rule Y9). */
     static boolean isBehind(Replica.Snapshot replica) {
-        return replica.leading() && replica.lastStableOffset() < replica.latestOffset();
+        return replica.leading()
+                && !Eras.isMirrored(replica.leaderEpoch())
+                && replica.lastStableOffset() < replica.latestOffset();
     }
 
     /** @param now all partitions that {@link #isBehind} is true for */

@@ -118,6 +118,10 @@ public class ManagementAddress {
         return ask(request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)));
     }
 
+    public Answer delete(String path) throws InterruptedException {
+        return ask(request(path).DELETE());
+    }
+
     private Answer ask(HttpRequest.Builder request) throws InterruptedException {
         HttpResponse<String> answer = send(request.timeout(ANSWER_MAX), BodyHandlers.ofString());
         JsonNode body = parse(answer.body());

@@ -17,11 +17,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DeletedRecords;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +141,7 @@ final class TopicEmptyCommand extends KafkaCommand {
                         + (dryRun ? " would be deleted.\n" : " were deleted.\n"));
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof PolicyViolationException) {
-                    throw CommandFailure.failed(RecordDeletion.explain(topic, Errors.POLICY_VIOLATION));
+                    throw CommandFailure.failed(whyRefused(admin));
                 }
                 terminal.err()
                         .println("barnabas: " + each.getKey() + " " + ErrorMessages.notDone("emptied", e) + ": "
@@ -147,5 +150,20 @@ final class TopicEmptyCommand extends KafkaCommand {
             }
         }
         return exitCode;
+    }
+
+    /** The response to DeleteRecords has no message, and the same error for a compacted topic and a mirrored one. */
+    private String whyRefused(Admin admin) throws InterruptedException {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        try {
+            Config configs = requireNonNull(
+                    admin.describeConfigs(List.of(resource)).all().get().get(resource));
+            if (!configs.get(TopicConfig.CLEANUP_POLICY_CONFIG).value().equals(TopicConfig.CLEANUP_POLICY_COMPACT)) {
+                return topic + " is the copy of a mirror, so it cannot be emptied before `barnabas mirror promote`.";
+            }
+        } catch (ExecutionException unreadable) {
+            return topic + " cannot be emptied, because it is only compacted or is the copy of a mirror.";
+        }
+        return RecordDeletion.explain(topic, Errors.POLICY_VIOLATION);
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class FetchCall {
     /** The newest version with anything of use to a consumer. */
     private static final int VERSION_MAX = 17;
-    /** The last version that identifies topics by their names (KIP-516). */
-    private static final int NAMES_VERSION_MAX = 12;
 
     private static final int NO_SESSION_EPOCH = -1;
 
@@ -34,12 +33,13 @@ final class FetchCall {
     private final Map<String, Uuid> ids = new HashMap<>();
     private final Map<Uuid, String> names = new HashMap<>();
 
-    void add(PartitionFetch fetch, Metadata metadata, int bytes) {
+    /** @param requiredId null for the id that the metadata have */
+    void add(PartitionFetch fetch, Metadata metadata, @Nullable Uuid requiredId, int bytes) {
         TopicPartition partition = fetch.partition();
         int epoch = metadata.leader(partition).epoch();
         parts.put(partition, new Part(fetch, fetch.beginRequest(), fetch.offset(), epoch, bytes));
         Metadata.Topic topic = metadata.topic(partition.topic());
-        Uuid id = topic == null ? Uuid.ZERO_UUID : topic.id();
+        Uuid id = Objects.requireNonNullElse(requiredId, topic == null ? Uuid.ZERO_UUID : topic.id());
         ids.put(partition.topic(), id);
         names.put(id, partition.topic());
     }
@@ -49,10 +49,10 @@ final class FetchCall {
     }
 
     int versionMax() {
-        return ids.containsValue(Uuid.ZERO_UUID) ? NAMES_VERSION_MAX : VERSION_MAX;
+        return ids.containsValue(Uuid.ZERO_UUID) ? Fetcher.TOPIC_IDS_SINCE - 1 : VERSION_MAX;
     }
 
-    FetchRequestData request(ConsumeOptions options, int maxWaitMs) {
+    FetchRequestData request(ConsumeOptions options, int maxWaitMs, int maxBytes) {
         Map<String, FetchTopic> topics = new LinkedHashMap<>();
         parts.forEach((partition, part) -> topics.computeIfAbsent(
                         partition.topic(),
@@ -66,7 +66,7 @@ final class FetchCall {
         return new FetchRequestData()
                 .setMaxWaitMs(maxWaitMs)
                 .setMinBytes(options.minBytes())
-                .setMaxBytes(options.maxBytes())
+                .setMaxBytes(maxBytes)
                 .setIsolationLevel((byte) (options.readCommitted() ? 1 : 0))
                 .setSessionEpoch(NO_SESSION_EPOCH)
                 .setRackId(options.rack())

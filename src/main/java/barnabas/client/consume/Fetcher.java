@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidMetadataException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -49,7 +50,33 @@ public final class Fetcher {
 
         /** The partition cannot be read any further. */
         void onFailed(TopicPartition partition, Failure failure);
+
+        /** Comes for each response without an error, also an empty one, and after {@link #onFetched}. */
+        default void onResponse(TopicPartition partition, Response response) {}
+
+        /** The partition is fetched again after an error. */
+        default void onDelayed(TopicPartition partition, String reason) {}
+
+        /** The only topic of this name that may be read. Null to read whichever topic has the name now. */
+        default @Nullable Uuid requiredTopicId(TopicPartition partition) {
+            return null;
+        }
+
+        /** A further limit for the next response. With 0, nothing is fetched until {@link #planSoon}. */
+        default int responseBytesMax() {
+            return Integer.MAX_VALUE;
+        }
     }
+
+    /**
+     * What a broker has returned for one partition.
+     *
+     * @param batches those of the chunk, unread. The last one can be incomplete
+     */
+    public record Response(ByteBuffer batches, long logStart, long highWatermark) {}
+
+    /** The first version of Fetch that names topics by their ids (KIP-516). */
+    public static final int TOPIC_IDS_SINCE = 13;
 
     /** On the connection where fetches never wait, a partition without new records pauses for this long. */
     private static final long QUICK_PAUSE_MS = 10;
@@ -161,13 +188,14 @@ public final class Fetcher {
 
     public void close() {
         closed = true;
+        fetches.values().forEach(PartitionFetch::abandon);
         if (timer != null) {
             timer.cancel();
         }
     }
 
     /** Plans once for all events that arrive together. */
-    private void planSoon() {
+    public void planSoon() {
         if (!planDue) {
             planDue = true;
             loop.execute(this::plan);
@@ -180,6 +208,9 @@ public final class Fetcher {
             return;
         }
         positions.sendRequests(List.copyOf(fetches.values()));
+        if (listener.responseBytesMax() == 0) {
+            return;
+        }
         int buffer = options.partitionBufferBytes(fetches.size());
         long now = loop.nowMs();
         Map<Integer, List<PartitionFetch>> ready = new HashMap<>();
@@ -218,8 +249,9 @@ public final class Fetcher {
         FetchCall call = new FetchCall();
         for (PartitionFetch fetch : ready) {
             int bytes = Math.min(options.partitionBytesMax(), fetch.bytesToRequest(buffer, now));
-            call.add(fetch, brokers.metadata(), bytes);
+            call.add(fetch, brokers.metadata(), listener.requiredTopicId(fetch.partition()), bytes);
         }
+        int maxBytes = Math.min(options.maxBytes(), listener.responseBytesMax());
         fetching.add(key);
         brokers.send(
                 key.nodeId(),
@@ -227,13 +259,13 @@ public final class Fetcher {
                 Call.of(
                         ApiKeys.FETCH,
                         call.versionMax(),
-                        version -> call.request(options, maxWaitMs),
+                        version -> call.request(options, maxWaitMs, maxBytes),
                         maxWaitMs + options.requestTimeoutMs(),
                         new Call.Reply() {
                             @Override
                             public void on(ApiMessage response, short version) {
                                 fetching.remove(key);
-                                onAnswer(key, call, (FetchResponseData) response);
+                                onAnswer(key, call, (FetchResponseData) response, version);
                                 planSoon();
                             }
 
@@ -251,16 +283,21 @@ public final class Fetcher {
             part.fetch().preferReplica(-1);
             if (failure.isFatal()) {
                 fail(part.fetch(), String.valueOf(failure.getMessage()), null);
+            } else {
+                listener.onDelayed(part.fetch().partition(), String.valueOf(failure.getMessage()));
             }
         }
     }
 
-    private void onAnswer(ChannelKey key, FetchCall call, FetchResponseData response) {
+    private void onAnswer(ChannelKey key, FetchCall call, FetchResponseData response, short version) {
         call.forEachResult(response, (part, result) -> {
             if (!part.fetch().acceptResponse(part.ticket())) {
                 return; // the leader or the offset has changed since
             }
-            if (response.errorCode() != Errors.NONE.code()) {
+            if (version < TOPIC_IDS_SINCE
+                    && listener.requiredTopicId(part.fetch().partition()) != null) {
+                fail(part.fetch(), "the broker does not fetch by topic id, as Apache Kafka does since 3.1", null);
+            } else if (response.errorCode() != Errors.NONE.code()) {
                 part.fetch().pauseUntil(loop.nowMs() + retryMs);
             } else if (result == null) {
                 onError(part, Errors.UNKNOWN_TOPIC_OR_PARTITION, response, null);
@@ -281,26 +318,33 @@ public final class Fetcher {
         ByteBuffer bytes = RecordBatches.buffer(result.records());
         BatchHeader[] last = new BatchHeader[1];
         try {
+            if (BatchHeader.hasOlderFormat(bytes)) {
+                throw new CorruptBatchException("its format is older than v2, which came with Apache Kafka 0.11");
+            }
             RecordBatches.forEachHeader(bytes, (header, position) -> last[0] = header);
         } catch (CorruptBatchException corrupt) {
             fail(fetch, "the fetched data is not a valid batch: " + corrupt.getMessage(), corrupt);
             return;
         }
-        if (last[0] == null) {
-            if (key.lane() == Lane.QUICK) {
-                fetch.pauseUntil(loop.nowMs() + QUICK_PAUSE_MS);
-            }
-            return;
+        if (last[0] != null) {
+            addChunk(part, result, bytes.duplicate(), last[0]);
+        } else if (key.lane() == Lane.QUICK) {
+            fetch.pauseUntil(loop.nowMs() + QUICK_PAUSE_MS);
         }
+        listener.onResponse(fetch.partition(), new Response(bytes, result.logStartOffset(), result.highWatermark()));
+    }
+
+    private void addChunk(FetchCall.Part part, PartitionData result, ByteBuffer bytes, BatchHeader last) {
+        PartitionFetch fetch = part.fetch();
         List<RecordCursor.Aborted> aborted = options.readCommitted() && result.abortedTransactions() != null
                 ? result.abortedTransactions().stream()
                         .map(each -> new RecordCursor.Aborted(each.producerId(), each.firstOffset()))
                         .toList()
                 : List.of();
         RecordCursor records = new RecordCursor(bytes, part.offset(), aborted, options.checkCrcs());
-        Chunk chunk = new Chunk(
-                fetch.partition(), records, bytes.remaining(), result.highWatermark(), last[0].maxTimestamp());
-        fetch.onFetched(chunk, Math.max(part.offset(), last[0].nextOffset()), last[0].leaderEpoch());
+        Chunk chunk =
+                new Chunk(fetch.partition(), records, bytes.remaining(), result.highWatermark(), last.maxTimestamp());
+        fetch.onFetched(chunk, Math.max(part.offset(), last.nextOffset()), last.leaderEpoch());
         // A full response contains only the first partitions of the request. So a partition that got records is
         // requested last.
         if (fetches.remove(fetch.partition(), fetch)) {
@@ -365,6 +409,7 @@ public final class Fetcher {
                 return;
             }
         }
+        listener.onDelayed(fetch.partition(), "partition=" + fetch.partition() + " " + what + ": error=" + error);
         if (error.exception() instanceof InvalidMetadataException) {
             brokers.refreshSoon();
         }

@@ -115,6 +115,11 @@ public final class Brokers {
         return metadata;
     }
 
+    /** Why a connection has ended last, with the broker's address. */
+    public String lastFailure() {
+        return lastFailure;
+    }
+
     /** Keeps the metadata of these topics up to date, too. Requests it if a topic is new. */
     public void addTopics(Set<String> wanted) {
         if (topics.addAll(wanted)) {

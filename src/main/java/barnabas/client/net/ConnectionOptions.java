@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Settings of the connections to brokers.
@@ -46,6 +47,16 @@ public record ConnectionOptions(
 
     /** Host name and port of a broker. */
     public record Address(String host, int port) {
+        /** @throws IllegalArgumentException if the text is not {@code host:port}. The message names the setting */
+        public static Address parse(String setting, String address) {
+            String host = Utils.getHost(address);
+            Integer port = Utils.getPort(address);
+            if (host == null || port == null) {
+                throw new IllegalArgumentException(setting + " has address=" + address + ", which is not host:port");
+            }
+            return new Address(host, port);
+        }
+
         @Override
         public String toString() {
             return host + ":" + port;

@@ -199,6 +199,9 @@ public final class ProducerStates {
      * @param marker the end of a transaction that the batch contains; null for all other batches
      */
     public void replay(BatchHeader header, @Nullable EndMarker marker) {
+        if (header.isPromotion()) {
+            forgetAll(header.baseOffset());
+        }
         if (!header.hasProducerId() || (header.isControl() && marker == null)) {
             return;
         }
@@ -215,6 +218,15 @@ public final class ProducerStates {
         if (marker != null && before.hasTransaction()) {
             transactions.ended(before.transactionStart(), header.baseOffset());
         }
+    }
+
+    /** Rule Y18: both clusters count producer ids from 0, so a new batch would pass for a repetition of the source's. */
+    private void forgetAll(long promotionOffset) {
+        producers.values().stream()
+                .filter(ProducerEntry::hasTransaction)
+                .forEach(open -> transactions.ended(open.transactionStart(), promotionOffset));
+        producers.clear();
+        setUsedBytes(0);
     }
 
     private void setUsedBytes(long now) {

@@ -16,6 +16,7 @@ import barnabas.broker.RecordDeletion;
 import barnabas.events.Events;
 import barnabas.management.emptying.EmptyingViews.DeletedOffsets;
 import barnabas.management.groups.GroupResponders;
+import barnabas.management.http.ControllerRequests;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
@@ -82,6 +83,7 @@ public final class EmptyingApi implements Subject {
         if (topic == null) {
             throw Refusal.unknownTopic(name);
         }
+        ControllerRequests.requireDone(topic.validateNotMirrored());
         Errors refusal = deletion.refusal(topic);
         if (refusal != Errors.NONE) {
             throw Refusal.badRequest(RecordDeletion.explain(name, refusal));

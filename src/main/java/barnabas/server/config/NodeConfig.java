@@ -9,6 +9,7 @@ import barnabas.broker.transaction.TransactionRepair;
 import barnabas.config.BalanceSettings;
 import barnabas.config.ConfigException;
 import barnabas.config.KnownKeys;
+import barnabas.config.MirrorRows;
 import barnabas.config.SchemaRows;
 import barnabas.config.TieringRows;
 import barnabas.config.TopicSettings.Flush;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,7 @@ public record NodeConfig(
         LogDefaults log,
         Tiering tiering,
         Schemas schemas,
+        Path mirrorSources,
         Limits limits,
         long eventsBytes,
         int threads,
@@ -196,10 +199,19 @@ public record NodeConfig(
         try {
             Config given = file == null ? ConfigFactory.empty() : ConfigFile.parse(file);
             UnusedVariables.warning(System.getenv(), given).ifPresent(warn);
-            return of(given);
+            return of(file == null ? given : withMirrorSourcesBeside(file, given));
         } catch (com.typesafe.config.ConfigException broken) {
             throw new ConfigException("bad configuration: " + broken.getMessage(), broken);
         }
+    }
+
+    /** The file itself and the environment can name another folder. */
+    private static Config withMirrorSourcesBeside(Path file, Config given) {
+        String folder = Objects.requireNonNullElseGet(
+                System.getenv(MirrorRows.SOURCES_DIR_VARIABLE),
+                () -> file.resolveSibling(MirrorRows.DEFAULT_FOLDER).toString());
+        return given.withFallback(
+                ConfigValueFactory.fromAnyRef(folder).atPath("barnabas." + MirrorRows.SOURCES_DIR.name()));
     }
 
     /**

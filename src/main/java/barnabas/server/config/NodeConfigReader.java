@@ -14,6 +14,7 @@ import barnabas.config.KnownKeys;
 import barnabas.config.LimitRows;
 import barnabas.config.LogRows;
 import barnabas.config.ManagementRows;
+import barnabas.config.MirrorRows;
 import barnabas.config.NodeRows;
 import barnabas.config.SchemaRows;
 import barnabas.config.Setting;
@@ -120,6 +121,7 @@ record NodeConfigReader(Config node) {
                 log(),
                 new TieringReader(node).read(),
                 schemas(access),
+                Path.of(read(MirrorRows.SOURCES_DIR)),
                 limits(),
                 read(NodeRows.EVENTS_BYTES),
                 threads == 0 ? Runtime.getRuntime().availableProcessors() : threads,

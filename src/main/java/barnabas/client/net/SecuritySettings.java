@@ -1,8 +1,5 @@
-package barnabas.client;
+package barnabas.client.net;
 
-import barnabas.client.net.Security;
-import barnabas.client.net.TokenLogin;
-import barnabas.client.net.TokenSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,7 +16,7 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.ssl.SslFactory;
 
 /** Reads the settings of TLS and SASL. The code of kafka-clients reads stores, certificates and JAAS entries. */
-final class SecuritySettings {
+public final class SecuritySettings {
     private static final Set<String> PASSWORD_MECHANISMS = Set.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
     private static final Set<String> USED = Set.of(
             CommonClientConfigs.SECURITY_PROTOCOL_CONFIG,
@@ -35,15 +32,15 @@ final class SecuritySettings {
     private SecuritySettings() {}
 
     /** Whether a setting with this name has an effect. */
-    static boolean isUsed(String name) {
+    public static boolean isUsed(String name) {
         return USED.contains(name) || PREFIXES.stream().anyMatch(name::startsWith);
     }
 
     /**
      * @param values with the types of Kafka's definitions
-     * @throws ClientException if a setting is invalid, or a store cannot be read
+     * @throws IllegalArgumentException if a setting is invalid, or a store cannot be read
      */
-    static Security of(Map<String, Object> values) {
+    public static Security of(Map<String, Object> values) {
         String name = String.valueOf(values.get(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG));
         SecurityProtocol protocol = SecurityProtocol.forName(name.toUpperCase(Locale.ROOT));
         return switch (protocol) {
@@ -61,7 +58,7 @@ final class SecuritySettings {
             return factory::createSslEngine;
         } catch (KafkaException unusable) {
             Throwable cause = unusable.getCause() == null ? unusable : unusable.getCause();
-            throw ClientException.giveUp("the ssl settings cannot be used: " + cause.getMessage(), unusable);
+            throw new IllegalArgumentException("the ssl settings cannot be used: " + cause.getMessage(), unusable);
         }
     }
 
@@ -69,24 +66,21 @@ final class SecuritySettings {
         String mechanism = String.valueOf(values.get(SaslConfigs.SASL_MECHANISM));
         boolean byToken = mechanism.equals(OAuthBearerLoginModule.OAUTHBEARER_MECHANISM);
         if (!byToken && !PASSWORD_MECHANISMS.contains(mechanism)) {
-            throw ClientException.giveUp(
-                    "sasl.mechanism=" + mechanism
-                            + " is not supported: use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER",
-                    null);
+            throw new IllegalArgumentException("sasl.mechanism=" + mechanism
+                    + " is not supported: use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER");
         }
         if (values.get(SaslConfigs.SASL_JAAS_CONFIG) == null
                 && System.getProperty("java.security.auth.login.config") == null
                 && !byToken) {
-            throw ClientException.giveUp(
+            throw new IllegalArgumentException(
                     "sasl.jaas.config is not set: it has the user's name and password, which librdkafka"
-                            + " calls sasl.username and sasl.password",
-                    null);
+                            + " calls sasl.username and sasl.password");
         }
         List<AppConfigurationEntry> entries;
         try {
             entries = JaasContext.loadClientContext(values).configurationEntries();
         } catch (IllegalArgumentException | KafkaException unusable) {
-            throw ClientException.giveUp("sasl.jaas.config cannot be used: " + unusable.getMessage(), unusable);
+            throw new IllegalArgumentException("sasl.jaas.config cannot be used: " + unusable.getMessage(), unusable);
         }
         if (byToken) {
             return TokenLogin.of(new TokenSource(values, entries));
@@ -99,7 +93,7 @@ final class SecuritySettings {
     private static String required(List<AppConfigurationEntry> entries, String option) {
         String value = JaasContext.configEntryOption(entries, option, null);
         if (value == null) {
-            throw ClientException.giveUp("sasl.jaas.config has no " + option, null);
+            throw new IllegalArgumentException("sasl.jaas.config has no " + option);
         }
         return value;
     }

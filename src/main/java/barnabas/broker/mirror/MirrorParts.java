@@ -1,0 +1,28 @@
+package barnabas.broker.mirror;
+
+import akka.actor.typed.ActorSystem;
+import barnabas.broker.ClusterView;
+import barnabas.broker.ReplicaDirectory;
+import barnabas.events.Events;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+
+/**
+ * What the mirrors of a broker use of it. All parts are thread-safe.
+ *
+ * @param isRegistered whether this broker's image is up to date
+ * @param nodeConfigs the settings of the configuration file, under Kafka's names
+ * @param blocking runs everything that may block
+ */
+public record MirrorParts(
+        ActorSystem<?> system,
+        ClusterView cluster,
+        BooleanSupplier isRegistered,
+        ReplicaDirectory replicas,
+        SourceFiles files,
+        Map<String, String> nodeConfigs,
+        Events events,
+        InstantSource clock,
+        Executor blocking) {}

@@ -1,0 +1,267 @@
+package barnabas.broker.mirror;
+
+import barnabas.client.consume.Fetcher;
+import barnabas.client.consume.Locator;
+import barnabas.client.consume.Start;
+import barnabas.client.net.Failure;
+import barnabas.client.net.Loop;
+import barnabas.client.net.Metadata;
+import barnabas.events.Event;
+import barnabas.events.EventKind;
+import barnabas.metadata.MirroredTopic;
+import barnabas.mirror.CopyPlan;
+import barnabas.mirror.LagTrend;
+import barnabas.model.Eras;
+import barnabas.model.PartitionId;
+import barnabas.partition.CopyTarget;
+import barnabas.partition.Replica;
+import barnabas.records.CorruptBatchException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies one partition during one leadership: it gives the source's responses to a {@link CopyPlan}, and the plan's batches
+ * to the replica. Used in the copier's loop only.
+ */
+final class PartitionCopier {
+    /** Several times as long as a fetch waits for records. */
+    private static final long SILENCE_MAX_MS = 3_000;
+
+    private static final long NOT_OUT_OF_RANGE = -1;
+
+    private final PartitionId id;
+    private final TopicPartition atSource;
+    private final MirroredTopic topic;
+    private final Replica replica;
+    private final int epoch;
+    private final MirrorParts parts;
+    private final Loop loop;
+    private final SourceConnection source;
+    private final LagTrend trend = new LagTrend();
+
+    /** Null until the replica has said where its log ends, and again after it has refused a copy. */
+    private @Nullable CopyPlan plan;
+
+    private boolean isAskingReplica;
+    private boolean isClosed;
+
+    /** Where to fetch from at a tick after {@link #notBeforeMs}. Null while the fetcher has the partition. */
+    private @Nullable Start nextStart;
+
+    private long notBeforeMs = Long.MIN_VALUE;
+    private long refusedOffset = NOT_OUT_OF_RANGE;
+    private @Nullable String stop;
+    private @Nullable String lastError;
+    private long respondedMs;
+    private long sourceStart = -1;
+    private long sourceEnd = -1;
+
+    PartitionCopier(PartitionId id, MirroredTopic topic, Replica replica, MirrorParts parts, SourceConnection source) {
+        this.id = id;
+        this.atSource = new TopicPartition(id.topic(), id.partition());
+        this.topic = topic;
+        this.replica = replica;
+        this.epoch = replica.snapshot().leaderEpoch();
+        this.parts = parts;
+        this.loop = source.loop();
+        this.source = source;
+        this.respondedMs = loop.nowMs();
+    }
+
+    PartitionId id() {
+        return id;
+    }
+
+    Uuid sourceId() {
+        return topic.sourceId();
+    }
+
+    boolean isOfLeadership(Replica leader) {
+        return leader.equals(replica) && leader.snapshot().leaderEpoch() == epoch;
+    }
+
+    /** Why the partition must not be copied any more (rule Y12); null if it may. */
+    @Nullable String stop() {
+        return stop;
+    }
+
+    void onTick() {
+        if (stop != null) {
+            return;
+        }
+        if (Eras.isPromoted(epoch)) {
+            // The controller ignores this if only this broker's metadata lack the promotion.
+            stopFor("`barnabas cluster recover` has promoted the partition");
+        } else if (plan == null) {
+            askReplica();
+        } else if (nextStart != null && loop.nowMs() >= notBeforeMs && source.assign(atSource, nextStart)) {
+            nextStart = null;
+        }
+        if (sourceEnd >= 0) {
+            trend.add(loop.nowMs(), lag());
+        }
+    }
+
+    private void askReplica() {
+        if (!isAskingReplica) {
+            isAskingReplica = true;
+            replica.copyTarget()
+                    .end()
+                    .toCompletableFuture()
+                    .completeOnTimeout(Optional.empty(), SILENCE_MAX_MS, TimeUnit.MILLISECONDS)
+                    .thenAccept(end -> loop.execute(() -> onEnd(end)));
+        }
+    }
+
+    private void onEnd(Optional<CopyTarget.End> end) {
+        isAskingReplica = false;
+        if (!isClosed && end.isPresent() && end.get().epoch() == epoch) {
+            plan = new CopyPlan(
+                    end.get().offset(), end.get().lastBatch(), parts.files().batchBytesMax());
+            fetchAgain();
+            onTick();
+        }
+    }
+
+    /** Begins with the comparison, because the source may have changed while nothing was fetched. */
+    void fetchAgain() {
+        if (plan != null) {
+            fetchFrom(plan.beginFetching());
+        }
+    }
+
+    private void fetchFrom(long offset) {
+        source.unassign(atSource);
+        refusedOffset = NOT_OUT_OF_RANGE;
+        nextStart = new Start.AtOffset(offset, Metadata.NO_EPOCH);
+    }
+
+    /** Calls {@code release} when the response's bytes are no longer needed. */
+    void onResponse(Fetcher.Response response, Runnable release) {
+        CopyPlan current = Objects.requireNonNull(plan);
+        respondedMs = loop.nowMs();
+        lastError = null;
+        sourceStart = response.logStart();
+        sourceEnd = response.highWatermark();
+        CopyPlan.Step step = current.onResponse(response.batches(), sourceStart, sourceEnd);
+        if (step.append() == null) {
+            release.run();
+        } else {
+            append(current, step.append(), release);
+        }
+        step.fetchFrom().ifPresent(this::fetchFrom);
+        if (step.stop() != null) {
+            stopFor(step.stop());
+        }
+    }
+
+    private void append(CopyPlan by, CopyPlan.Append append, Runnable release) {
+        CopyTarget.Copy copy = new CopyTarget.Copy(
+                epoch, append.expectedEnd(), append.batches(), append.sourceStart(), append.missedOffsets() > 0);
+        replica.copyTarget()
+                .copy(copy)
+                .thenAccept(result -> loop.execute(() -> {
+                    release.run();
+                    onCopied(by, append, result);
+                }));
+    }
+
+    private void onCopied(CopyPlan by, CopyPlan.Append append, CopyTarget.Result result) {
+        if (result == CopyTarget.Result.COMMITTED) {
+            if (append.missedOffsets() > 0) {
+                parts.events()
+                        .emit(Event.of(
+                                        EventKind.MIRROR_RECORDS_MISSED,
+                                        parts.clock().millis(),
+                                        missed(append))
+                                .at(id.topic(), id.partition())
+                                .with("mirror", topic.mirror()));
+            }
+        } else if (by.equals(plan) && !isClosed) {
+            source.unassign(atSource);
+            plan = null;
+            if (result == CopyTarget.Result.MAY_MISS_MARKER) {
+                stopFor(missed(append) + ", and the end of an open transaction may be among them");
+            }
+        }
+    }
+
+    private static String missed(CopyPlan.Append append) {
+        return "the source has deleted the offsets " + append.expectedEnd() + " to "
+                + (append.expectedEnd() + append.missedOffsets() - 1) + " before they were copied";
+    }
+
+    /** The fetcher has given up the partition. */
+    void onFailed(Failure failure) {
+        if (failure.cause() instanceof LogTruncationException) {
+            stopFor("a new leader of the source lacks records below offset " + failure.offset() + " that were copied");
+        } else if (failure.cause() instanceof CorruptBatchException corrupt) {
+            stopFor("the source's batch at offset " + failure.offset() + " cannot be copied: " + corrupt.getMessage());
+        } else if (failure.cause() instanceof OffsetOutOfRangeException) {
+            refusedOffset = failure.offset();
+            nextStart = new Start.AtTime(Locator.EARLIEST);
+            onTick();
+        } else {
+            lastError = failure.message();
+            notBeforeMs = loop.nowMs() + SourceFiles.PAUSE_MAX.toMillis();
+            fetchAgain();
+        }
+    }
+
+    /** The fetcher knows the offset at which it begins. */
+    void onLocated(long offset) {
+        if (plan != null && refusedOffset != NOT_OUT_OF_RANGE) {
+            String loss = plan.onOutOfRange(refusedOffset, offset);
+            refusedOffset = NOT_OUT_OF_RANGE;
+            if (loss != null) {
+                stopFor(loss);
+            }
+        }
+    }
+
+    void onDelayed(String reason) {
+        lastError = reason;
+    }
+
+    private void stopFor(String reason) {
+        stop = stop == null ? reason : stop;
+        source.unassign(atSource);
+    }
+
+    void close() {
+        isClosed = true;
+        source.unassign(atSource);
+    }
+
+    CopyStatus status() {
+        return new CopyStatus(waitsFor(), sourceStart, sourceEnd, trend.offsetsPerSecond(loop.nowMs(), lag()));
+    }
+
+    private long lag() {
+        return CopyStatus.lag(sourceStart, sourceEnd, replica.snapshot().highWatermark());
+    }
+
+    private @Nullable String waitsFor() {
+        if (stop != null) {
+            return stop;
+        }
+        if (source.failure() != null) {
+            return source.failure();
+        }
+        boolean isCommitting = plan != null && plan.end() > replica.snapshot().highWatermark();
+        if (loop.nowMs() - respondedMs > SILENCE_MAX_MS && (lastError != null || !isCommitting)) {
+            return plan == null
+                    ? "the leader cannot append now"
+                    : "the source does not answer: " + Objects.requireNonNullElseGet(lastError, source::lastFailure);
+        }
+        return plan != null && !plan.isCopying() && sourceEnd >= 0 && sourceEnd < plan.end()
+                ? "the source's high watermark is below the end of the copy"
+                : null;
+    }
+}

@@ -1,0 +1,154 @@
+package barnabas.broker.mirror;
+
+import barnabas.mirror.SourceTopics;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/** Asks a source for its topics, with Kafka's {@code Admin}. It changes nothing there. Thread-safe. */
+final class SourceAdmin implements AutoCloseable {
+    private static final int TIMEOUT_MS = 10_000;
+
+    private final Admin admin;
+
+    /**
+     * Blocks.
+     *
+     * @throws KafkaException if the settings cannot be used
+     */
+    SourceAdmin(Source.Usable source) {
+        Map<String, Object> settings = new HashMap<>(source.settings());
+        settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
+        settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
+        settings.put(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, SourceFiles.PAUSE_MAX.toMillis());
+        settings.put(AdminClientConfig.METRIC_REPORTER_CLASSES_CONFIG, "");
+        this.admin = Admin.create(settings);
+    }
+
+    /**
+     * Describes the topics that are selected, and those that are copied already.
+     *
+     * @param copied are asked for by name, because a list hides a topic that has lost its permission like a deleted one
+     */
+    CompletionStage<SourceTopics> describe(Predicate<String> selection, Set<String> copied) {
+        CompletionStage<String> clusterId = admin.describeCluster().clusterId().toCompletionStage();
+        return admin.listTopics().names().toCompletionStage().thenCompose(listed -> {
+            Set<String> names = new HashSet<>(copied);
+            listed.stream().filter(selection).forEach(names::add);
+            return clusterId.thenCompose(id -> describe(id, names));
+        });
+    }
+
+    private CompletionStage<SourceTopics> describe(String clusterId, Set<String> names) {
+        Map<String, KafkaFuture<TopicDescription>> descriptions = admin.describeTopics(
+                        names, new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                .topicNameValues();
+        Map<ConfigResource, KafkaFuture<Config>> configs = admin.describeConfigs(
+                        names.stream().map(SourceAdmin::resource).toList())
+                .values();
+        SourceTopics found = new SourceTopics(clusterId, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
+        CompletableFuture<?>[] all = names.stream()
+                .map(name -> {
+                    CompletionStage<Config> config =
+                            Objects.requireNonNull(configs.get(resource(name))).toCompletionStage();
+                    return Objects.requireNonNull(descriptions.get(name))
+                            .toCompletionStage()
+                            .thenCompose(
+                                    topic -> config.handle((settings, failure) -> add(topic, settings, failure, found)))
+                            .exceptionally(failure -> addRefusal(name, failure, found))
+                            .toCompletableFuture();
+                })
+                .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(all).thenApply(done -> found);
+    }
+
+    private static ConfigResource resource(String topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    }
+
+    private static SourceTopics add(
+            TopicDescription topic, @Nullable Config config, @Nullable Throwable failure, SourceTopics found) {
+        Set<AclOperation> allowed = topic.authorizedOperations();
+        if (allowed != null && !allowed.contains(AclOperation.READ)) {
+            found.refusals().put(topic.name(), "the source does not allow READ on it");
+        } else if (config == null) {
+            Throwable cause = cause(Objects.requireNonNull(failure));
+            found.refusals()
+                    .put(
+                            topic.name(),
+                            cause instanceof AuthorizationException
+                                    ? "the source does not allow DESCRIBE_CONFIGS on it"
+                                    : "the source does not return its settings: " + cause.getMessage());
+        } else if (Uuid.ZERO_UUID.equals(topic.topicId())) {
+            found.refusals().put(topic.name(), "it has no topic id at the source");
+        } else {
+            Map<String, String> settings = config.entries().stream()
+                    .filter(entry -> entry.value() != null)
+                    .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+            found.topics()
+                    .put(
+                            topic.name(),
+                            new SourceTopics.Topic(
+                                    topic.topicId(), topic.partitions().size(), settings));
+        }
+        return found;
+    }
+
+    private static SourceTopics addRefusal(String topic, Throwable failure, SourceTopics found) {
+        Throwable cause = cause(failure);
+        if (!(cause instanceof UnknownTopicOrPartitionException)) {
+            found.refusals()
+                    .put(
+                            topic,
+                            cause instanceof AuthorizationException
+                                    ? "the source does not allow READ on it"
+                                    : "the source does not describe it: " + cause.getMessage());
+        }
+        return found;
+    }
+
+    /** Why a stage of this class or its constructor has failed. */
+    static String explain(Throwable failure) {
+        Throwable cause = cause(failure);
+        if (cause instanceof TimeoutException) {
+            return "the source does not answer within " + TIMEOUT_MS / 1000 + " s";
+        }
+        // Kafka wraps the reason why it cannot create its client.
+        boolean isWrapper = cause.getClass().equals(KafkaException.class) && cause.getCause() != null;
+        return "the source cannot be asked for its topics: " + (isWrapper ? cause.getCause() : cause).getMessage();
+    }
+
+    private static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    /** Blocks. */
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,113 @@
+package barnabas.input;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.SslConfigs;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
+
+/** Reads a file with the settings of a Kafka client, also one for librdkafka. The result has kafka-clients' names. */
+public final class ClientProperties {
+    /** An application's file has these for its own code, and they would break ours. */
+    private static final Set<String> IGNORED_KEYS = Set.of(
+            "enable.auto.commit",
+            "transactional.id",
+            "key.serializer",
+            "value.serializer",
+            "key.deserializer",
+            "value.deserializer",
+            "interceptor.classes",
+            "metric.reporters");
+
+    /** librdkafka's names, with those of kafka-clients. */
+    private static final Map<String, String> RENAMED = Map.of(
+            "metadata.broker.list", CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
+            "sasl.mechanisms", SaslConfigs.SASL_MECHANISM);
+
+    /** librdkafka's PEM files, with the settings of kafka-clients that take their text. */
+    private static final Map<String, String> PEM_FILES = Map.of(
+            "ssl.ca.location", SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG,
+            "ssl.certificate.location", SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG,
+            "ssl.key.location", SslConfigs.SSL_KEYSTORE_KEY_CONFIG);
+
+    private ClientProperties() {}
+
+    /**
+     * The settings of the file, without those that concern only an application's own code.
+     *
+     * @throws IllegalArgumentException if the file has an invalid escape
+     */
+    public static Map<String, String> read(Path file) throws IOException {
+        Map<String, String> read = new HashMap<>(SavedText.properties(UserFiles.bytes(file)));
+        read.keySet().removeAll(IGNORED_KEYS);
+        return read;
+    }
+
+    /**
+     * Translates the settings, and replaces the references to their {@code config.providers}.
+     *
+     * @throws IOException if a PEM file that they name cannot be read
+     */
+    public static Map<String, String> of(Map<String, String> ofFile, Map<String, String> overrides) throws IOException {
+        Map<String, String> settings = renamed(ofFile);
+        settings.putAll(renamed(overrides));
+        if (settings.containsKey(AbstractConfig.CONFIG_PROVIDERS_CONFIG)) {
+            settings.putAll(new AbstractConfig(new ConfigDef(), settings, false).originalsStrings());
+            settings.keySet().removeIf(name -> name.startsWith(AbstractConfig.CONFIG_PROVIDERS_CONFIG));
+        }
+        for (String name : List.of(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, SaslConfigs.SASL_MECHANISM)) {
+            settings.computeIfPresent(name, (any, word) -> word.strip().toUpperCase(Locale.ROOT));
+        }
+        for (Map.Entry<String, String> pem : PEM_FILES.entrySet()) {
+            inlinePemFile(settings, pem.getKey(), pem.getValue());
+        }
+        addJaasConfig(settings);
+        return settings;
+    }
+
+    private static Map<String, String> renamed(Map<String, String> given) {
+        Map<String, String> settings = new HashMap<>(given);
+        RENAMED.forEach((theirs, ours) -> settings.computeIfAbsent(ours, any -> settings.get(theirs)));
+        settings.keySet().removeAll(RENAMED.keySet());
+        return settings;
+    }
+
+    private static void inlinePemFile(Map<String, String> settings, String location, String text) throws IOException {
+        String file = settings.remove(location);
+        String store = text.substring(0, text.indexOf("store.") + "store.".length());
+        if (file != null && !settings.containsKey(text) && !settings.containsKey(store + "location")) {
+            try {
+                settings.put(text, UserFiles.text(Path.of(file.strip())));
+                settings.put(store + "type", "PEM");
+            } catch (IOException unreadable) {
+                throw new IOException(location + ": " + unreadable.getMessage(), unreadable);
+            }
+        }
+    }
+
+    private static void addJaasConfig(Map<String, String> settings) {
+        String user = settings.remove("sasl.username");
+        String password = settings.remove("sasl.password");
+        if (user != null && password != null) {
+            Class<?> module = "PLAIN".equals(settings.get(SaslConfigs.SASL_MECHANISM))
+                    ? PlainLoginModule.class
+                    : ScramLoginModule.class;
+            settings.putIfAbsent(
+                    SaslConfigs.SASL_JAAS_CONFIG,
+                    module.getName() + " required username=" + quoted(user) + " password=" + quoted(password) + ";");
+        }
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}

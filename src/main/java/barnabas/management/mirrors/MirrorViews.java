@@ -1,0 +1,71 @@
+package barnabas.management.mirrors;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The responses of {@code /api/mirrors}. */
+public final class MirrorViews {
+    public static final String COPYING = "copying";
+    public static final String WAITING = "waiting";
+    public static final String STOPPED = "stopped";
+    public static final String PROMOTING = "promoting";
+    public static final String PROMOTED = "promoted";
+
+    private MirrorViews() {}
+
+    public record Mirrors(List<MirrorSummary> mirrors) {}
+
+    /** @param promoted whether all topics were promoted at once, so that no new ones are copied */
+    public record MirrorSummary(
+            String name,
+            String sourceClusterId,
+            String topics,
+            String exclude,
+            boolean promoted,
+            int mirroredTopics,
+            int promotedTopics,
+            int stoppedPartitions) {}
+
+    /**
+     * @param sourceFailure why the source cannot be asked for new topics; null if it can
+     * @param silentBrokers those that did not answer
+     */
+    public record Mirror(
+            MirrorSummary mirror,
+            CopyProgress progress,
+            @Nullable String sourceFailure,
+            List<MirrorProblem> problems,
+            List<MirrorPartition> partitions,
+            List<Integer> silentBrokers) {}
+
+    /**
+     * Counts the offsets of the partitions whose end at the source is known.
+     *
+     * @param secondsLeft null while the lag does not shrink
+     */
+    public record CopyProgress(long copiedOffsets, long lag, @Nullable Long secondsLeft) {}
+
+    /** @param kind {@code conflict}, {@code refused} or {@code warning} */
+    public record MirrorProblem(String topic, String kind, String reason) {}
+
+    /**
+     * @param end the high watermark here; null if no leader has answered
+     * @param sourceEnd the source's high watermark in its last response; null if the leader has none
+     */
+    public record MirrorPartition(
+            String topic,
+            int partition,
+            String state,
+            @Nullable String reason,
+            @Nullable Long end,
+            @Nullable Long sourceEnd,
+            @Nullable Long lag) {}
+
+    /** @param conflicts the selected topics that are not copied, because their names exist here */
+    public record CreatedMirror(String name, String sourceClusterId, List<String> topics, List<String> conflicts) {}
+
+    /** @param partitions those whose promotion has begun, as they were just before */
+    public record Promotion(String name, List<MirrorPartition> partitions) {}
+
+    public record DeletedMirror(String name) {}
+}

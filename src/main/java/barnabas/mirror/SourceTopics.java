@@ -1,0 +1,14 @@
+package barnabas.mirror;
+
+import java.util.Map;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * What the source has said about the topics that a mirror has asked for. One that it does not know is in neither map.
+ *
+ * @param refusals by topic, why the mirror cannot copy it, such as a missing permission
+ */
+public record SourceTopics(String clusterId, Map<String, Topic> topics, Map<String, String> refusals) {
+    /** @param settings all that are in effect, also the defaults */
+    public record Topic(Uuid id, int partitions, Map<String, String> settings) {}
+}

@@ -1,0 +1,161 @@
+package barnabas.mirror;
+
+import barnabas.config.BrokerConfigLayers;
+import barnabas.config.ConfigDescriptions;
+import barnabas.config.ConfigEntry;
+import barnabas.config.TieringRows;
+import barnabas.config.TopicConfigs;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.MirrorChange;
+import barnabas.metadata.MirrorImage;
+import barnabas.metadata.MirroredSettings;
+import barnabas.metadata.NewTopic;
+import barnabas.metadata.TieringConfigs;
+import barnabas.metadata.TopicImage;
+import barnabas.mirror.TopicProblem.Kind;
+import barnabas.model.Outcome;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.TopicConfig;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a mirror's topics with those of its source, and decides on the changes here (rules Y12, Y14). */
+public final class TopicPlan {
+    /** A setting of the source that a new topic does not get. */
+    public record RefusedSetting(String topic, String key, String reason) {}
+
+    private final MetadataImage image;
+    private final MirrorImage mirror;
+    private final BrokerConfigLayers defaults;
+    private final Set<Uuid> goneBefore;
+    private final Map<String, MirrorChange> additions = new TreeMap<>();
+    private final List<MirrorChange> stops = new ArrayList<>();
+    private final List<TopicProblem> problems = new ArrayList<>();
+    private final List<RefusedSetting> refusedSettings = new ArrayList<>();
+    private final Set<Uuid> gone = new HashSet<>();
+
+    /**
+     * @param image from BEFORE the source was asked, so that the source was asked for each of its mirrored topics
+     * @param defaults the settings of this cluster's brokers
+     * @param goneBefore {@link #gone} of the plan before
+     */
+    public TopicPlan(
+            MetadataImage image,
+            MirrorImage mirror,
+            BrokerConfigLayers defaults,
+            SourceTopics source,
+            Set<Uuid> goneBefore) {
+        this.image = image;
+        this.mirror = mirror;
+        this.defaults = defaults;
+        this.goneBefore = goneBefore;
+        List<TopicImage> mirrored = image.topicsOf(mirror.name()).stream()
+                .filter(TopicImage::isMirrored)
+                .toList();
+        if (!source.clusterId().equals(mirror.sourceClusterId())) {
+            String reason =
+                    "the source is the cluster " + source.clusterId() + " now, and was " + mirror.sourceClusterId();
+            mirrored.forEach(topic -> stopIfStillGone(topic, reason));
+            return;
+        }
+        mirrored.stream()
+                .filter(topic -> !source.refusals().containsKey(topic.name()))
+                .forEach(topic -> follow(topic, source.topics().get(topic.name())));
+        source.topics().forEach(this::addIfNew);
+        source.refusals().forEach((topic, reason) -> problems.add(new TopicProblem(topic, Kind.REFUSED, reason)));
+    }
+
+    /** The topics and partitions to create, by the names of the topics. */
+    public Map<String, MirrorChange> additions() {
+        return additions;
+    }
+
+    public List<MirrorChange> stops() {
+        return stops;
+    }
+
+    public List<TopicProblem> problems() {
+        return problems;
+    }
+
+    public List<RefusedSetting> refusedSettings() {
+        return refusedSettings;
+    }
+
+    /** The mirrored topics that the source does not seem to have any more. */
+    public Set<Uuid> gone() {
+        return gone;
+    }
+
+    private void follow(TopicImage topic, SourceTopics.@Nullable Topic atSource) {
+        if (atSource == null) {
+            stopIfStillGone(topic, "the source has deleted the topic");
+        } else if (!atSource.id()
+                .equals(Objects.requireNonNull(topic.mirrored()).sourceId())) {
+            stopIfStillGone(topic, "the source has deleted the topic, and created another one with its name");
+        } else {
+            if (atSource.partitions() > topic.partitions().size()) {
+                additions.put(topic.name(), new MirrorChange.AddPartitions(topic.id(), atSource.partitions()));
+            }
+            if (isTiered(atSource) && !TieringConfigs.isTiered(image, topic)) {
+                problems.add(new TopicProblem(
+                        topic.name(),
+                        Kind.WARNING,
+                        "it is tiered at the source but not here, so all its records go to the brokers' disks"));
+            }
+        }
+    }
+
+    private static boolean isTiered(SourceTopics.Topic topic) {
+        return Boolean.parseBoolean(topic.settings().get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG));
+    }
+
+    /** A stop is final, and one broker of the source can have outdated metadata. So it takes two answers in a row. */
+    private void stopIfStillGone(TopicImage topic, String reason) {
+        gone.add(topic.id());
+        for (int partition = 0; partition < topic.partitions().size(); partition++) {
+            if (goneBefore.contains(topic.id()) && topic.stopOf(partition) == null) {
+                stops.add(new MirrorChange.Stop(topic.id(), partition, reason));
+            }
+        }
+    }
+
+    private void addIfNew(String name, SourceTopics.Topic atSource) {
+        TopicImage here = image.topic(name);
+        if (here == null) {
+            NewTopic topic = new NewTopic(name, atSource.partitions(), -1, Map.of(), settings(name, atSource));
+            additions.put(
+                    name, new MirrorChange.AddTopic(mirror.name(), mirror.sourceClusterId(), atSource.id(), topic));
+        } else if (here.mirrored() == null || !here.mirrored().mirror().equals(mirror.name())) {
+            problems.add(new TopicProblem(
+                    name, Kind.CONFLICT, "another topic has this name here: delete that one to get the copy"));
+        }
+    }
+
+    /** After the promotion, a default of this cluster could delete what the source had kept. */
+    private Map<String, String> settings(String topic, SourceTopics.Topic atSource) {
+        boolean hasStore = defaults.value(TieringRows.HAS_STORE);
+        Map<String, String> theirs = TopicConfigs.normalized(atSource.settings());
+        Map<String, String> differing = new TreeMap<>();
+        for (ConfigEntry ours : ConfigDescriptions.topic(Map.of(), defaults)) {
+            String key = ours.name();
+            String value = theirs.get(key);
+            boolean isWanted = MirroredSettings.isCopied(key) || (hasStore && MirroredSettings.isOfTiering(key));
+            if (isWanted && value != null && !value.equals(ours.value())) {
+                Outcome valid = TopicConfigs.validate(Map.of(key, value));
+                if (valid.succeeded()) {
+                    differing.put(key, value);
+                } else {
+                    refusedSettings.add(new RefusedSetting(topic, key, String.valueOf(valid.message())));
+                }
+            }
+        }
+        return differing;
+    }
+}
