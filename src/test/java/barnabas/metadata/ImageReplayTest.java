@@ -19,6 +19,7 @@ import barnabas.metadata.MetadataRecord.TopicConfigChanged;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.MetadataRecord.TopicDeleted;
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
 import barnabas.model.Secret;
 import barnabas.quota.QuotaEntity;
 import java.util.ArrayList;
@@ -79,7 +80,27 @@ class ImageReplayTest {
             new BrokerRegistered(new BrokerId(4), 9, new Uuid(9, 4), "four", 9092, null),
             new BrokerConfigChanged(new BrokerId(4), Map.of("a", "b")),
             new MetadataRecord.BrokerRemoved(new BrokerId(4)),
+            new MetadataRecord.MirrorSet(new MirrorImage("old", "kafka", ".*", "x", false)),
+            new MetadataRecord.MirrorSet(new MirrorImage("older", "kafka", ".*", "", true)),
+            mirrored(1, "old"),
+            mirrored(2, "old"),
+            mirrored(3, "older"),
+            new MetadataRecord.CopyStopped(new Uuid(8, 1), 1, "the source has deleted the topic"),
+            new MetadataRecord.TopicsPromoted(List.of(new Uuid(8, 2), new Uuid(8, 3))),
+            new MetadataRecord.MirrorDeleted("older"),
             new TopicDeleted(GONE));
+
+    private static TopicCreated mirrored(int number, String mirror) {
+        List<PartitionImage> partitions = partitions(0, 2).stream()
+                .map(partition -> partition.inEra(Eras.FIRST_MIRRORED))
+                .toList();
+        return new TopicCreated(
+                new Uuid(8, number),
+                "copy" + number,
+                partitions,
+                Map.of(),
+                new MirroredTopic(mirror, new Uuid(6, number)));
+    }
 
     private final ImageReplay replay = new ImageReplay();
 
@@ -123,6 +144,7 @@ class ImageReplayTest {
         assertThat(one.clusterId()).isEqualTo(other.clusterId());
         assertThat(one.brokers()).isEqualTo(other.brokers());
         assertThat(one.topics()).isEqualTo(other.topics());
+        assertThat(one.mirrors()).isEqualTo(other.mirrors());
         assertThat(one.index()).isEqualTo(other.index());
         assertThat(one.clusterConfigs()).isEqualTo(other.clusterConfigs());
         assertThat(one.configuredBrokers()).isEqualTo(other.configuredBrokers());

@@ -48,6 +48,8 @@ abstract class OtherClientsContract {
     /** Three brokers that create no topics by themselves, and look for producers to forget twice a second. */
     abstract Cluster newCluster() throws Exception;
 
+    abstract boolean hasMirrors();
+
     @BeforeAll
     void startCluster() throws Exception {
         cluster = newCluster();
@@ -61,9 +63,10 @@ abstract class OtherClientsContract {
         }
     }
 
-    static Stream<Arguments> situations() {
+    Stream<Arguments> situations() {
         return IntStream.rangeClosed(1, RUNS).boxed().flatMap(run -> Stream.of(Situation.values())
                 .filter(situation -> situation.name().matches(SITUATIONS))
+                .filter(situation -> situation != Situation.PROMOTED_TOPIC || hasMirrors())
                 .map(situation -> Arguments.of(situation, run)));
     }
 
@@ -73,7 +76,11 @@ abstract class OtherClientsContract {
         topics = Stream.of(Library.values())
                 .map(library -> topicOf(library, situation, run))
                 .toList();
-        createTopics();
+        if (situation == Situation.PROMOTED_TOPIC) {
+            PromotedTopics.create(cluster, topics, PARTITIONS);
+        } else {
+            createTopics();
+        }
         try (Trial trial = new Trial(cluster, situation, RUNS > 1)) {
             for (Library library : Library.values()) {
                 trial.start(library, topicOf(library, situation, run), folder);
@@ -129,6 +136,7 @@ abstract class OtherClientsContract {
                         .all()
                         .get();
             }
+            case PROMOTED_TOPIC -> trial.beginFurtherRecords();
             case HAND_OVER -> {
                 trial.beginFurtherRecords();
                 for (int partition = 0; partition < PARTITIONS; partition++) {

@@ -13,4 +13,9 @@ class OtherClientsIT extends OtherClientsContract {
                 "log.retention-check-interval = 500ms",
                 "kafka.rebootstrap-producers = true");
     }
+
+    @Override
+    boolean hasMirrors() {
+        return true;
+    }
 }

@@ -17,4 +17,9 @@ class OtherClientsOnKafkaIT extends OtherClientsContract {
                         "offsets.topic.num.partitions", "4",
                         "group.initial.rebalance.delay.ms", "0"));
     }
+
+    @Override
+    boolean hasMirrors() {
+        return false;
+    }
 }

@@ -10,6 +10,9 @@ enum Situation {
     OLD_TIMESTAMPS,
     TOPIC_CREATED_AGAIN,
     ADDED_PARTITIONS,
+
+    /** The topics are promoted copies with gaps, in which the source's producers had the ids that the clients get. */
+    PROMOTED_TOPIC,
     HAND_OVER,
     /** A broker that leads hundreds of busy partitions gets SIGTERM, and hands them over in waves. */
     STOPPED_LEADER,

@@ -42,7 +42,7 @@ public record ClusterTls(Path folder) {
             " -Djdk.tls.server.cipherSuites=" + CIPHER + " -Djdk.tls.client.cipherSuites=" + CIPHER;
 
     /** Creates the certificates of brokers 1 to {@code brokers}, and one for the tests. */
-    static ClusterTls create(int brokers) throws IOException {
+    public static ClusterTls create(int brokers) throws IOException {
         Path folder = Files.createTempDirectory("barnabas-certs-");
         Authority authority = new Authority(folder);
         authority.create();
@@ -131,7 +131,7 @@ public record ClusterTls(Path folder) {
         }
     }
 
-    void delete() {
+    public void delete() {
         Folders.delete(folder);
     }
 }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The commands that an operator runs in a recovery. */
-final class RecoverCommand {
+public final class RecoverCommand {
     private static final Path BARNABAS = BrokerProcess.DISTRIBUTION.resolve("bin/barnabas");
 
-    record Ended(int exitCode, String said) {}
+    public record Ended(int exitCode, String said) {}
 
     private RecoverCommand() {}
 
@@ -39,7 +39,7 @@ final class RecoverCommand {
     }
 
     /** Wipes all other brokers, which must be stopped too, and lets each partition continue on the survivor. */
-    static Ended recoverAlone(Cluster cluster, Node survivor) throws Exception {
+    public static Ended recoverAlone(Cluster cluster, Node survivor) throws Exception {
         List<String> options = new ArrayList<>(List.of("--unsafe", "--yes"));
         for (Node lost : cluster.nodes()) {
             if (lost != survivor) {

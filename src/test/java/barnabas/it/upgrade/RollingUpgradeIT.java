@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.client.consume.Fetcher;
 import barnabas.gateway.Features;
 import barnabas.it.BrokerProcess;
 import barnabas.it.LiveFiles;
@@ -12,12 +13,16 @@ import barnabas.it.cluster.AccessSettings;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
 import barnabas.it.disk.FlushLogView;
+import barnabas.it.mirror.MockSource;
+import barnabas.it.mirror.TestMirror;
 import barnabas.it.upgrade.ClientsAtWork.Step;
 import barnabas.it.upgrade.MixedCluster.Forwarded;
 import barnabas.management.schemas.RegistryHttp;
 import barnabas.metadata.AccessUpdates;
 import barnabas.model.FeatureLevel;
+import barnabas.records.BatchFields;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +141,8 @@ class RollingUpgradeIT {
             assertThat(refused.errorCode()).isEqualTo(503);
             assertThat(refused.text()).contains("barnabas cluster finalize");
         });
+        assertThat(new TestMirror(cluster, "old").run("create", "--topics .*").err())
+                .contains("barnabas cluster finalize");
         Node last = cluster.node(3);
         assertThat(brokers.run(last, "cluster finalize").out())
                 .contains("The feature level is " + FeatureLevel.NEWEST + " now, and was " + oldLevel);
@@ -148,7 +155,17 @@ class RollingUpgradeIT {
         new RegistryHttp(cluster.broker(1).schemaRegistry())
                 .get("/schemas/ids/" + id)
                 .ok();
+        copiesATopic(cluster);
         theOldVersionRefusesTheData(brokers, last, old);
+    }
+
+    private static void copiesATopic(Cluster cluster) throws IOException {
+        try (MockSource source = new MockSource(Fetcher.TOPIC_IDS_SINCE)) {
+            source.put("copied", 1, 7, List.of(MockSource.batch(BatchFields.at(7, 0), "record")));
+            TestMirror mirror = TestMirror.create(cluster, "old", source.bootstrap(), ".*");
+            mirror.awaitEnds("copied", List.of(8L));
+            mirror.promote();
+        }
     }
 
     /** Rule W1: neither an upgrade nor its finalization may move data. */

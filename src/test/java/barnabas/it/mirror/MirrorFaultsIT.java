@@ -1,0 +1,244 @@
+package barnabas.it.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import barnabas.it.cluster.Cluster;
+import barnabas.it.cluster.Node;
+import barnabas.it.cluster.RecoverCommand;
+import barnabas.it.disk.Machine;
+import barnabas.management.mirrors.MirrorViews;
+import barnabas.testkit.network.Channel;
+import barnabas.testkit.process.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Faults of the brokers while they copy a busy and an idle topic of Apache Kafka. Each broker leads a partition of both. */
+@Tag("cluster")
+@Tag("system")
+@Timeout(600)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MirrorFaultsIT {
+    private static final Duration IN_SYNC_MAX = Duration.ofSeconds(90);
+
+    private final List<Machine> machines = new ArrayList<>();
+    private Cluster source;
+    private Cluster cluster;
+    private TestMirror mirror;
+    private String busy;
+    private String idle;
+    private int tests;
+
+    @BeforeAll
+    void startSource() throws Exception {
+        source = Sources.kafka(Map.of()).start();
+    }
+
+    @BeforeEach
+    void startBrokers(@TempDir Path store) throws Exception {
+        busy = "busy" + ++tests;
+        idle = "idle" + tests;
+        source.createTopic(busy, 3, Map.of());
+        source.createTopic(idle, 3, Map.of());
+        Sources.write(source, idle, 10, Map.of());
+        cluster = Cluster.proxied("log.retention-check-interval = 500ms", "tiering.store = \"" + store.toUri() + "\"");
+        for (Node node : cluster.nodes()) {
+            machines.add(new Machine(cluster.broker(node.id())));
+        }
+        mirror = TestMirror.create(cluster.start(), "old", source.bootstrap(), busy + "|" + idle);
+        mirror.awaitLevel(source, busy, idle);
+        cluster.awaitInSync(idle, IN_SYNC_MAX);
+        cluster.electPreferredLeaders();
+    }
+
+    @AfterEach
+    void stopBrokers() throws IOException {
+        for (Machine machine : machines) {
+            machine.close();
+        }
+        machines.clear();
+        cluster.close();
+    }
+
+    @AfterAll
+    void stopSource() {
+        source.close();
+    }
+
+    private void assertCopied() throws Exception {
+        mirror.awaitLevel(source, busy, idle);
+        for (String topic : List.of(busy, idle)) {
+            Copies.assertEqual(source, cluster, topic);
+            mirror.awaitState(topic, MirrorViews.COPYING, "");
+        }
+    }
+
+    private void awaitProgress() throws Exception {
+        TopicPartition first = new TopicPartition(busy, 0);
+        long goal = source.offset(first, OffsetSpec.latest()) + 1;
+        await("the copy goes on").ignoreExceptions().until(() -> cluster.offset(first, OffsetSpec.latest()) >= goal);
+    }
+
+    @Test
+    void theCopyGoesOnAfterAKillACutLinkAndPowerCuts() throws Exception {
+        try (AutoCloseable writer = Sources.keepWriting(source, busy)) {
+            cluster.leader(busy, 0).kill();
+            awaitProgress();
+            cluster.startStopped();
+        }
+        assertCopied();
+
+        try (AutoCloseable writer = Sources.keepWriting(source, busy)) {
+            Node cutOff = cluster.leader(busy, 0);
+            cluster.nodes().stream().filter(other -> other != cutOff).forEach(other -> cluster.network()
+                    .holdBoth(cutOff.id(), other.id(), Channel.CLUSTER, Channel.LINK));
+            await("another broker leads").until(() -> cluster.leader(busy, 0) != cutOff);
+            awaitProgress();
+            cluster.network().heal();
+            cluster.awaitInSync(busy, IN_SYNC_MAX);
+        }
+        assertCopied();
+
+        for (List<Machine> cut :
+                List.of(List.of(machines.get(cluster.leader(busy, 0).id() - 1)), machines)) {
+            try (AutoCloseable writer = Sources.keepWriting(source, busy)) {
+                awaitProgress();
+                for (Machine machine : cut) {
+                    machine.cutPower();
+                }
+                cluster.startStopped();
+                awaitProgress();
+            }
+            assertCopied();
+        }
+        assertThat(mirror.events("log-contradicted,log-damaged,data-at-risk")).contains("\"events\":[]");
+    }
+
+    @Test
+    void recordsThatRetentionDeletesDuringAnOutageAreReported() throws Exception {
+        Sources.write(source, busy, 10, Map.of());
+        mirror.awaitLevel(source, busy);
+        for (Node node : cluster.nodes()) {
+            node.terminate();
+        }
+        Sources.write(source, busy, 10, Map.of());
+        Sources.write(source, busy, 10, Map.of());
+        Sources.deleteRecords(source, new TopicPartition(busy, 0), 25);
+        Sources.deleteRecords(source, new TopicPartition(busy, 1), 30);
+        cluster.startStopped();
+
+        assertCopied();
+        assertThat(mirror.events("mirror-records-missed")).contains("offsets 10 to 19", "offsets 10 to 29");
+    }
+
+    @Test
+    void aSourceThatIsAwayLetsThePartitionsWait() throws Exception {
+        source.node(1).kill();
+        try {
+            mirror.awaitState(idle, MirrorViews.WAITING, "the source does not answer");
+        } finally {
+            source.startStopped();
+        }
+        Sources.write(source, busy, 10, Map.of());
+        assertCopied();
+    }
+
+    @Test
+    void anEmptiedDiskGetsACopyThatVotesAfterThePromotion() throws Exception {
+        Sources.deleteRecords(source, new TopicPartition(idle, 0), 5);
+        assertCopied();
+        Node emptied = cluster.leader(idle, 0);
+        emptied.kill();
+        try (Stream<Path> files = Files.list(emptied.dataDir())) {
+            files.forEach(Folders::delete);
+        }
+        emptied.start();
+        await("the emptied disk has a copy")
+                .until(() -> !cluster.broker(emptied.id()).segments(idle, 0).isEmpty());
+        assertCopied();
+
+        List<String> copied = Copies.records(source, idle, "read_committed");
+        mirror.promote();
+        cluster.awaitInSync(idle, IN_SYNC_MAX);
+        cluster.nodes().stream()
+                .filter(node -> node != emptied)
+                .findFirst()
+                .orElseThrow()
+                .kill();
+        Sources.write(cluster, idle, 1, Map.of());
+        assertThat(Copies.records(cluster, idle, "read_committed"))
+                .containsAll(copied)
+                .hasSize(copied.size() + 3);
+    }
+
+    @Test
+    void aTieredCopyIsReadFromTheStoreAlsoAfterItsPromotion() throws Exception {
+        source.createTopic("tiered", 1, Map.of("segment.ms", "500"));
+        TestMirror tiered = TestMirror.create(cluster, "tiered", source.bootstrap(), "tiered");
+        Sources.write(source, "tiered", 100, Map.of());
+        tiered.awaitLevel(source, "tiered");
+        cluster.configureTopic("tiered", Map.of("remote.storage.enable", "true", "local.retention.ms", "500"));
+        cluster.awaitOnlyInStore("tiered");
+        Sources.write(source, "tiered", 100, Map.of());
+        Sources.deleteRecords(source, new TopicPartition("tiered", 0), 50);
+        tiered.awaitLevel(source, "tiered");
+        cluster.awaitOnlyInStore("tiered");
+        Copies.assertEqual(source, cluster, "tiered");
+
+        tiered.promote();
+        Sources.write(cluster, "tiered", 1, Map.of());
+        cluster.awaitOnlyInStore("tiered");
+        cluster.leader("tiered", 0).kill();
+        assertThat(Copies.records(cluster, "tiered", "read_committed"))
+                .containsAll(Copies.records(source, "tiered", "read_committed"))
+                .hasSize(151);
+    }
+
+    @Test
+    void aRecoveryPromotesThePartitionsAndAbortsTheirTransactions() throws Exception {
+        List<String> committed = Copies.records(source, idle, "read_committed");
+        try (Producer<byte[], byte[]> open = Sources.transactionalProducer(source, "open")) {
+            open.beginTransaction();
+            Sources.send(open, idle, "open", 2);
+            mirror.awaitLevel(source, idle);
+            for (Node node : cluster.nodes()) {
+                node.terminate();
+            }
+            open.commitTransaction();
+        }
+        for (Machine lost : machines.subList(1, 3)) {
+            lost.close();
+        }
+        machines.subList(1, 3).clear();
+
+        RecoverCommand.Ended recovery = RecoverCommand.recoverAlone(cluster, cluster.node(1));
+        assertThat(recovery.said()).contains("it is promoted, so its mirror copies no more records into it");
+        cluster.node(1).start();
+
+        mirror.awaitState(idle, MirrorViews.STOPPED, "`barnabas cluster recover` has promoted");
+        Sources.write(cluster, idle, 1, Map.of());
+        assertThat(Copies.records(cluster, idle, "read_committed"))
+                .containsAll(committed)
+                .hasSize(committed.size() + 3);
+        mirror.promote();
+        mirror.run("delete", "").succeeded();
+    }
+}

@@ -1,0 +1,198 @@
+package barnabas.it.mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import barnabas.cli.CommandRun;
+import barnabas.client.consume.Fetcher;
+import barnabas.it.cluster.Cluster;
+import barnabas.management.mirrors.MirrorViews;
+import barnabas.records.BatchFields;
+import barnabas.records.LogRecord;
+import barnabas.records.RecordBatches;
+import barnabas.testkit.process.FreePorts;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** One broker copies from sources that are wrong, old or damaged, and from one with very high offsets. */
+@Tag("cluster")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MirrorOfMockIT {
+    private static final long HIGH = (1L << 33) + 5;
+
+    private final Cluster cluster = Cluster.barnabas(1, "-Xmx256m", List.of("log.retention-check-interval = 200ms"));
+    private MockSource source;
+
+    @BeforeAll
+    void start() throws IOException {
+        source = new MockSource(Fetcher.TOPIC_IDS_SINCE);
+        cluster.start();
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        cluster.close();
+        source.close();
+    }
+
+    private static ByteBuffer batch(long offset, String... values) {
+        return MockSource.batch(BatchFields.at(offset, 0), values);
+    }
+
+    private TestMirror mirrorOf(String topic, long start, ByteBuffer... batches) throws IOException {
+        source.put(topic, 1, start, List.of(batches));
+        return TestMirror.create(cluster, topic, source.bootstrap(), topic);
+    }
+
+    private List<String> records(String topic) {
+        return cluster.clients().readAll(topic).get(0).stream()
+                .map(record -> record.offset() + "=" + new String(record.value(), UTF_8))
+                .toList();
+    }
+
+    @Test
+    void consumersAndQueuesReadOffsetsBeyond32BitsAndAcrossHugeGaps() throws Exception {
+        TestMirror mirror = mirrorOf("high", HIGH + 1, batch(HIGH, "deleted", "first"), batch(2 * HIGH, "second"));
+        mirror.awaitEnds("high", List.of(2 * HIGH + 1));
+        List<String> copied = List.of((HIGH + 1) + "=first", 2 * HIGH + "=second");
+        await().until(() -> cluster.offset(new TopicPartition("high", 0), OffsetSpec.earliest()) == HIGH + 1);
+        assertThat(records("high")).isEqualTo(copied);
+        assertThat(readAsQueue("high", 2)).containsExactly(HIGH + 1, 2 * HIGH);
+
+        cluster.node(1).kill();
+        cluster.startStopped();
+        mirror.awaitState("high", MirrorViews.COPYING, "");
+        mirror.promote();
+        Sources.write(cluster, "high", 1, Map.of());
+        assertThat(records("high")).containsExactly(copied.get(0), copied.get(1), (2 * HIGH + 2) + "=record");
+    }
+
+    private List<Long> readAsQueue(String topic, int count) throws Exception {
+        cluster.configureGroup("workers", Map.of("share.auto.offset.reset", "earliest"));
+        List<Long> offsets = new ArrayList<>();
+        try (var worker = cluster.clients().shareConsumer(Map.of("group.id", "workers"))) {
+            worker.subscribe(List.of(topic));
+            await().pollInSameThread().until(() -> {
+                worker.poll(Duration.ofMillis(100)).forEach(record -> offsets.add(record.offset()));
+                return offsets.size() >= count;
+            });
+        }
+        return offsets;
+    }
+
+    @Test
+    void aWrongCrcStopsThePartitionAfterTheBatchesBeforeIt() throws Exception {
+        ByteBuffer damaged = batch(1, "damaged");
+        damaged.put(damaged.limit() - 2, (byte) '!');
+        TestMirror mirror = mirrorOf("damaged", 0, batch(0, "whole"), damaged, batch(2, "later"));
+
+        mirror.awaitState("damaged", MirrorViews.STOPPED, "batch at offset 1 does not match its CRC");
+        assertThat(records("damaged")).containsExactly("0=whole");
+        await().untilAsserted(() -> assertThat(mirror.events("mirror-stopped")).contains("does not match its CRC"));
+    }
+
+    @Test
+    void anOldFormatStopsThePartition() throws Exception {
+        // Offset, size, CRC, format 1, attributes, timestamp, no key and no value.
+        ByteBuffer old = ByteBuffer.allocate(34)
+                .putLong(0)
+                .putInt(22)
+                .putInt(0)
+                .put((byte) 1)
+                .put((byte) 0)
+                .putLong(0)
+                .putInt(-1)
+                .putInt(-1);
+        mirrorOf("ancient", 0, old.flip()).awaitState("ancient", MirrorViews.STOPPED, "older than v2");
+    }
+
+    @Test
+    void recordsThatTheSourceHasDeletedTooEarlyAreReported() throws Exception {
+        TestMirror mirror = mirrorOf("overtaken", 0, batch(0, "early"));
+        mirror.awaitEnds("overtaken", List.of(1L));
+
+        source.put("overtaken", 1, 10, List.of(batch(10, "late")));
+        mirror.awaitEnds("overtaken", List.of(11L));
+
+        await().untilAsserted(
+                        () -> assertThat(mirror.events("mirror-records-missed")).contains("offsets 1 to 9"));
+        await().untilAsserted(() -> assertThat(records("overtaken")).containsExactly("10=late"));
+    }
+
+    @Test
+    void missedRecordsStopAPartitionWithAnOpenTransaction() throws Exception {
+        TestMirror mirror =
+                mirrorOf("open", 0, MockSource.batch(new BatchFields(0, 0, 5, (short) 0, 0, true, false), "open"));
+        mirror.awaitEnds("open", List.of(1L));
+
+        source.put("open", 1, 10, List.of(batch(10, "late")));
+
+        mirror.awaitState("open", MirrorViews.STOPPED, "the end of an open transaction may be among them");
+        assertThat(records("open")).containsExactly("0=open");
+    }
+
+    @Test
+    void retentionDeletesNothingUntilThePromotion() throws Exception {
+        ByteBuffer ancient = RecordBatches.build(
+                BatchFields.at(0, 0), List.of(new LogRecord(0, 1000, null, UTF_8.encode("ancient"), List.of())));
+        TestMirror mirror = mirrorOf("kept", 0, ancient);
+        mirror.awaitEnds("kept", List.of(1L));
+        TopicPartition kept = new TopicPartition("kept", 0);
+        await("retention has closed the segment")
+                .until(() -> cluster.broker(1).segments("kept", 0).size() == 2);
+        await().during(Duration.ofMillis(500)).until(() -> cluster.offset(kept, OffsetSpec.earliest()) == 0);
+
+        mirror.promote("kept");
+
+        await().until(() -> cluster.offset(kept, OffsetSpec.earliest()) == 1);
+    }
+
+    @Test
+    void eachMistakeInTheCreationNamesItsCause() throws Exception {
+        TestMirror mirror = new TestMirror(cluster, "wrong");
+        assertThat(mirror.run("create", "--topics x").err()).contains("wrong.properties' does not exist");
+        assertThat(mirror.run("create", "--topics *").err()).contains("is not a regular expression", "'.*' for all");
+        assertThat(new TestMirror(cluster, "../node")
+                        .run("create", "--topics x")
+                        .err())
+                .contains("letters, digits");
+        assertThat(mirror.run("describe", "").err()).contains("There is no mirror 'wrong'");
+        assertThat(refusal(mirror, "client.id=x")).contains("bootstrap.servers is not set");
+        assertThat(refusal(mirror, "bootstrap.servers=nowhere")).contains("is not host:port");
+        assertThat(refusal(mirror, "bootstrap.servers=" + cluster.bootstrap())).contains("The source is this cluster");
+        assertThat(
+                        refusal(
+                                mirror,
+                                "bootstrap.servers=" + source.bootstrap()
+                                        + "\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=x required password=sour grapes;"))
+                .contains("sasl.jaas.config does not have the form")
+                .doesNotContain("grapes");
+        try (MockSource old = new MockSource(Fetcher.TOPIC_IDS_SINCE - 1)) {
+            assertThat(refusal(mirror, "bootstrap.servers=" + old.bootstrap())).contains("too old", "since 3.1");
+        }
+        assertThat(refusal(
+                        mirror,
+                        "bootstrap.servers=127.0.0.1:" + FreePorts.take(1).get(0)))
+                .contains("does not answer within 5 s", "refused");
+    }
+
+    private static String refusal(TestMirror mirror, String file) throws IOException {
+        mirror.writeFile(file);
+        CommandRun run = mirror.run("create", "--topics x");
+        System.out.print(run.err());
+        assertThat(run.exitCode()).isEqualTo(1);
+        return run.err();
+    }
+}
