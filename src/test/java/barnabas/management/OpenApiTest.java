@@ -26,6 +26,7 @@ class OpenApiTest extends ManagementTestBase {
                     .replace("{broker}", "1")
                     .replace("{group}", "kitchen")
                     .replace("{subject}", "orders-value")
+                    .replace("{mirror}", "old")
                     .replace("{version}", "1")
                     .replace("{id}", "copy");
             for (String method : METHODS) {

@@ -20,6 +20,9 @@ import barnabas.broker.RecordDeletion;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
+import barnabas.broker.mirror.MirrorParts;
+import barnabas.broker.mirror.RunningMirrors;
+import barnabas.broker.mirror.SourceFiles;
 import barnabas.broker.schema.RegistryApi;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.RunningCoordinators;
@@ -45,6 +48,7 @@ import barnabas.management.load.LoadApi;
 import barnabas.management.messages.MessagesApi;
 import barnabas.management.metrics.MetricsApi;
 import barnabas.management.metrics.QueueUsage;
+import barnabas.management.mirrors.MirrorsApi;
 import barnabas.management.schemas.RecordConversions;
 import barnabas.management.schemas.SchemasApi;
 import barnabas.management.tiering.TieringApi;
@@ -69,7 +73,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +174,16 @@ public final class TestNode implements AutoCloseable {
         Supplier<StoreHealth> store = () -> new StoreHealth(null, null, List.of(), List.of(), Map.of());
         Executor blocking = system.executionContext();
         Events auditLog = changes::add;
+        MirrorParts mirrors = new MirrorParts(
+                system,
+                cluster,
+                () -> true,
+                replicas,
+                new SourceFiles(Path.of("no-mirrors"), 1 << 20),
+                brokerKeys,
+                auditLog,
+                InstantSource.system(),
+                blocking);
         return List.of(
                 new ClusterApi(
                         cluster,
@@ -195,6 +211,7 @@ public final class TestNode implements AutoCloseable {
                         system,
                         blocking),
                 new SchemasApi(EMPTY_REGISTRY, cluster, system),
+                new MirrorsApi(mirrors, new RunningMirrors(mirrors), () -> controller),
                 new EmptyingApi(cluster, new RecordDeletion(SELF, metadata, replicas, brokerKeys), auditLog),
                 new GroupsApi(cluster, coordinators, replicas, shareLeaders, auditLog, blocking),
                 new DeadLettersApi(cluster, shareLeaders, auditLog, blocking),

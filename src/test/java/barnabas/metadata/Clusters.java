@@ -1,6 +1,7 @@
 package barnabas.metadata;
 
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
 import barnabas.model.FeatureLevel;
 import java.util.Arrays;
 import java.util.List;
@@ -65,6 +66,12 @@ public final class Clusters {
                         .mapToObj(p -> new PartitionImage(p, brokers(1)))
                         .toList(),
                 configs));
+    }
+
+    /** Adds a mirrored topic with one partition on broker 1. */
+    public static MetadataImage withMirroredTopic(MetadataImage image, Uuid id, String name, MirroredTopic mirrored) {
+        return image.replay(new MetadataRecord.TopicCreated(
+                id, name, List.of(partition(0, 1).inEra(Eras.FIRST_MIRRORED)), Map.of(), mirrored));
     }
 
     /** The id that {@link #withTopic} gives a topic. */

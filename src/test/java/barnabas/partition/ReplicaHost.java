@@ -87,6 +87,9 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
     /** Answers the leader's questions about transactions. Tests may replace it at any time. */
     volatile TransactionCoordination coordination = TransactionCoordination.NONE;
 
+    /** The first epoch of the newest era in this broker's metadata; 0 for an ordinary partition. */
+    volatile int era;
+
     private final ExecutorService blocking = Executors.newFixedThreadPool(3);
 
     /** A broker without others. It is the only voter of its partitions. */
@@ -121,7 +124,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 this,
                 links,
                 id -> founders(initialVoters.get()),
-                id -> Optional.empty(),
+                id -> era == 0 ? Optional.empty() : Optional.of(new MirrorEra("old", era, initialVoters.get())),
                 new FeedThrottle(rates()),
                 new FeedMemory(1 << 20),
                 event -> {

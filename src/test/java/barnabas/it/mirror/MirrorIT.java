@@ -1,5 +1,6 @@
 package barnabas.it.mirror;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,7 +18,9 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -106,9 +109,7 @@ class MirrorIT {
     @Test
     @Order(2)
     void eachBatchIsCopiedToItsOffsetWhileABrokerIsKilled() throws Exception {
-        await("the source has compacted all but its last batches")
-                .until(() ->
-                        Copies.records(source, COMPACTED, "read_uncommitted").size() <= 20);
+        compactSource();
         cluster.createTopic("taken", 1, Map.of());
         assertThat(mirror.run("create", "--topics .* --exclude left-.*").succeeded())
                 .contains("It copies 4 topics", "taken is not copied");
@@ -137,6 +138,23 @@ class MirrorIT {
         assertThat(setting(COMPACTED, "cleanup.policy")).isEqualTo("compact");
         await().untilAsserted(() -> assertThat(mirror.run("describe", "").succeeded())
                 .contains("It has copied all records that it knows of.\n", "taken (conflict)"));
+    }
+
+    /** Leaves gaps and a batch without its first records, and nothing that the copy could compact further. */
+    private void compactSource() throws Exception {
+        Sources.write(source, COMPACTED, 4, Map.of());
+        try (Producer<byte[], byte[]> producer = source.clients().producer(Map.of())) {
+            await("the source has compacted").until(() -> {
+                // The cleaner leaves the active segment alone, and only a further record ends that.
+                producer.send(new ProducerRecord<>(
+                                COMPACTED, Uuid.randomUuid().toString().getBytes(UTF_8), new byte[0]))
+                        .get();
+                return Copies.records(source, COMPACTED, "read_uncommitted").stream()
+                                .filter(record -> record.endsWith("=record"))
+                                .count()
+                        == 10;
+            });
+        }
     }
 
     private String setting(String topic, String key) throws Exception {
@@ -171,7 +189,7 @@ class MirrorIT {
                         .all()
                         .get())
                 .hasMessageContaining("stay until its promotion");
-        assertThat(CommandRun.of("topic empty plain --yes --bootstrap " + cluster.bootstrap())
+        assertThat(CommandRun.of("topic empty plain --bootstrap " + cluster.bootstrap())
                         .err())
                 .contains("is the copy of a mirror");
         assertThat(mirror.run("delete", "").err()).contains("is not promoted");

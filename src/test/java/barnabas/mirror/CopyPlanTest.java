@@ -1,0 +1,75 @@
+package barnabas.mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import barnabas.records.BatchFields;
+import barnabas.records.BatchHeader;
+import barnabas.records.CompactedBatch;
+import barnabas.records.LogRecord;
+import barnabas.records.RecordBatches;
+import java.nio.ByteBuffer;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The cases that {@code CopySimulation} does not reach. */
+class CopyPlanTest {
+    private static ByteBuffer batch(long offset, String... keys) {
+        return RecordBatches.build(
+                BatchFields.at(offset, 0),
+                Stream.of(keys)
+                        .map(key -> LogRecord.of(1, UTF_8.encode(key), UTF_8.encode("value")))
+                        .toList());
+    }
+
+    private static CopyPlan after(ByteBuffer last) {
+        BatchHeader header = BatchHeader.read(last, 0);
+        CopyPlan plan = new CopyPlan(header.nextOffset(), header, 1000);
+        assertThat(plan.beginFetching()).isEqualTo(header.baseOffset());
+        return plan;
+    }
+
+    @Test
+    void aLastBatchThatTheSourceHasCompactedSinceIsTheSame() {
+        ByteBuffer compacted = CompactedBatch.of(batch(5, "a", "b"), record -> record.offset() == 6, true, 0);
+        CopyPlan plan = after(batch(5, "a", "b"));
+
+        assertThat(plan.onResponse(compacted, 0, 7).stop()).isNull();
+        assertThat(plan.isCopying()).isTrue();
+    }
+
+    @Test
+    void aSourceWhoseHighWatermarkLagsIsComparedWhenItHasCaughtUp() {
+        CopyPlan plan = after(batch(5, "a"));
+        ByteBuffer nothing = ByteBuffer.allocate(0);
+
+        assertThat(plan.onResponse(nothing, 3, 5)).isEqualTo(new CopyPlan.Step(null, OptionalLong.of(6), null));
+        assertThat(plan.onResponse(batch(6, "b"), 3, 7)).isEqualTo(new CopyPlan.Step(null, OptionalLong.of(5), null));
+        assertThat(plan.onResponse(batch(5, "other"), 3, 7).stop()).contains("differs from what was copied");
+    }
+
+    @Test
+    void aBatchThatIsTooLargeOrTooFarStopsTheCopy() {
+        assertThat(new CopyPlan(0, null, 70)
+                        .onResponse(batch(0, "a", "b"), 0, 2)
+                        .stop())
+                .contains("limits.request-bytes");
+        CopyPlan.Step far =
+                new CopyPlan(0, null, 1000).onResponse(batch(CopyPlan.OFFSET_LIMIT, "a"), 0, Long.MAX_VALUE);
+        assertThat(far.stop()).contains("copies only offsets below");
+        assertThat(far.append()).isNull();
+    }
+
+    @Test
+    void onlyALaterGapBelowTheSourcesStartCountsAsMissed() {
+        CopyPlan plan = new CopyPlan(0, null, 1000);
+
+        assertThat(plan.onResponse(batch(10, "a"), 10, 11).append().missedOffsets())
+                .isZero();
+        assertThat(plan.onResponse(batch(20, "b"), 10, 21).append().missedOffsets())
+                .isZero();
+        assertThat(plan.onResponse(batch(40, "c"), 30, 41).append().missedOffsets())
+                .isEqualTo(9);
+    }
+}

@@ -1,0 +1,110 @@
+package barnabas.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import barnabas.metadata.Clusters;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.MetadataRecord;
+import barnabas.metadata.MirrorChange;
+import barnabas.metadata.MirrorImage;
+import barnabas.metadata.MirroredTopic;
+import barnabas.metadata.NewTopic;
+import barnabas.model.BrokerId;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class TopicPlanTest {
+    private static final MirrorImage MIRROR = new MirrorImage("old", "kafka", ".*", "", false);
+    private static final Uuid AT_SOURCE = new Uuid(6, 1);
+    private static final Uuid HERE = new Uuid(8, 1);
+    private static final MetadataImage EMPTY = Clusters.of(1).replay(new MetadataRecord.MirrorSet(MIRROR));
+    private static final MetadataImage COPYING =
+            Clusters.withMirroredTopic(EMPTY, HERE, "orders", new MirroredTopic("old", AT_SOURCE));
+
+    private static TopicPlan plan(MetadataImage image, SourceTopics source, Set<Uuid> goneBefore) {
+        return new TopicPlan(image, MIRROR, image.configLayers(new BrokerId(1), Map.of()), source, goneBefore);
+    }
+
+    private static SourceTopics orders(Uuid id, int partitions, Map<String, String> settings) {
+        return new SourceTopics("kafka", Map.of("orders", new SourceTopics.Topic(id, partitions, settings)), Map.of());
+    }
+
+    @Test
+    void aNewTopicGetsTheValidSettingsThatDifferHere() {
+        Map<String, String> settings = Map.of(
+                "retention.ms", "-1",
+                "cleanup.policy", "delete",
+                "segment.bytes", "no number",
+                "min.insync.replicas", "2",
+                "flush.ms", "5",
+                "remote.storage.enable", "true",
+                "confluent.tier.enable", "true");
+
+        TopicPlan plan = plan(EMPTY, orders(AT_SOURCE, 3, settings), Set.of());
+
+        assertThat(plan.additions().values())
+                .containsExactly(new MirrorChange.AddTopic(
+                        "old",
+                        "kafka",
+                        AT_SOURCE,
+                        new NewTopic("orders", 3, -1, Map.of(), Map.of("retention.ms", "-1"))));
+        assertThat(plan.refusedSettings())
+                .extracting(TopicPlan.RefusedSetting::key)
+                .containsExactly("segment.bytes");
+    }
+
+    @Test
+    void aCopyGetsTheSourcesNewPartitionsAndAWarningIfOnlyTheSourceIsTiered() {
+        TopicPlan plan = plan(COPYING, orders(AT_SOURCE, 4, Map.of("remote.storage.enable", "true")), Set.of());
+
+        assertThat(plan.additions().values()).containsExactly(new MirrorChange.AddPartitions(HERE, 4));
+        assertThat(plan.problems()).extracting(TopicProblem::kind).containsExactly(TopicProblem.Kind.WARNING);
+    }
+
+    @Test
+    void aTopicOfTheSameNameIsLeftAlone() {
+        TopicPlan plan =
+                plan(Clusters.withTopic(EMPTY, "orders", 1, Map.of()), orders(AT_SOURCE, 3, Map.of()), Set.of());
+
+        assertThat(plan.additions()).isEmpty();
+        assertThat(plan.problems()).extracting(TopicProblem::kind).containsExactly(TopicProblem.Kind.CONFLICT);
+    }
+
+    static Stream<SourceTopics> sourcesWithoutTheTopic() {
+        return Stream.of(
+                new SourceTopics("kafka", Map.of(), Map.of()),
+                orders(new Uuid(6, 2), 1, Map.of()),
+                new SourceTopics("another", orders(AT_SOURCE, 1, Map.of()).topics(), Map.of()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sourcesWithoutTheTopic")
+    void aTopicThatIsGoneStopsAtTheSecondAnswer(SourceTopics source) {
+        TopicPlan first = plan(COPYING, source, Set.of());
+
+        assertThat(first.stops()).isEmpty();
+        assertThat(first.additions()).isEmpty();
+        assertThat(plan(COPYING, source, first.gone()).stops()).hasSize(1);
+    }
+
+    @Test
+    void aTopicThatTheSourceRefusesIsNotGone() {
+        TopicPlan plan = plan(COPYING, new SourceTopics("kafka", Map.of(), Map.of("orders", "no READ")), Set.of(HERE));
+
+        assertThat(plan.stops()).isEmpty();
+        assertThat(plan.gone()).isEmpty();
+        assertThat(plan.problems()).containsExactly(new TopicProblem("orders", TopicProblem.Kind.REFUSED, "no READ"));
+    }
+
+    @Test
+    void aSelectionMatchesWholeNamesAndNoInternalOnes() {
+        assertThat(new TopicSelection(".*ders.*|pay", ".*-test"))
+                .accepts("orders", "pay")
+                .rejects("payments", "orders-test", "__orders");
+    }
+}

@@ -1,0 +1,133 @@
+package barnabas.partition;
+
+import static barnabas.partition.ReplicaHost.produce;
+import static barnabas.partition.ReplicaHost.result;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import barnabas.log.producer.ProducerStates;
+import barnabas.model.Eras;
+import barnabas.records.BatchHeader;
+import barnabas.records.Fillers;
+import barnabas.transaction.EndRequest;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+/** Rules Y6 to Y10, Y17 and Y18 on real replicas. */
+class MirroredReplicasTest extends ThreeReplicas {
+    private static final long PRODUCER = 5;
+
+    @Override
+    void start(ReplicaHost host) {
+        host.era = Math.max(host.era, Eras.FIRST_MIRRORED);
+        super.start(host);
+    }
+
+    private CopyTarget.End end() {
+        return await("the leader may copy")
+                .until(
+                        () -> result(replicas.get(leader()).copyTarget().end().toCompletableFuture()),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private CopyTarget.Result copy(int epoch, long at, long sourceStart, List<ByteBuffer> batches) {
+        return result(replicas.get(leader())
+                .copyTarget()
+                .copy(new CopyTarget.Copy(epoch, at, batches, sourceStart, false))
+                .toCompletableFuture());
+    }
+
+    private void copyNext(ByteBuffer batch) {
+        CopyTarget.End end = end();
+        BatchHeader.stampOffset(batch, 0, end.offset());
+        assertThat(copy(end.epoch(), end.offset(), 0, List.of(batch))).isEqualTo(CopyTarget.Result.COMMITTED);
+    }
+
+    private void promote() {
+        for (ReplicaHost host : hosts) {
+            host.era = Eras.FIRST_PROMOTED;
+            actors.get(host).tell(new ReplicaCommand.LearnEra());
+        }
+        await("the promotion batch is committed")
+                .until(() -> !result(replicas.get(leader()).committedVoters().toCompletableFuture())
+                        .isEmpty());
+    }
+
+    private List<ProducerStates.Active> producers(ReplicaHost host) {
+        return result(replicas.get(host).producers().toCompletableFuture()).active();
+    }
+
+    @Test
+    void aCopyForAnotherEpochOrEndIsRefused() {
+        int epoch = end().epoch();
+        copyNext(Batches.of("first"));
+
+        assertThat(copy(epoch, 0, 0, List.of(Batches.of("late")))).isEqualTo(CopyTarget.Result.REFUSED);
+        assertThat(copy(epoch - 1, 1, 0, Fillers.between(1, 2))).isEqualTo(CopyTarget.Result.REFUSED);
+        assertThat(end().offset()).isEqualTo(1);
+    }
+
+    @Test
+    void electionsTakeNoOffset() {
+        copyNext(Batches.of("first", "second"));
+        awaitHighWatermark(2);
+        int epoch = end().epoch();
+
+        result(replicas.get(leader()).handOver().toCompletableFuture());
+
+        assertThat(end().epoch()).isGreaterThan(epoch);
+        assertThat(end().offset()).isEqualTo(2);
+        assertThat(end().lastBatch().baseOffset()).isZero();
+    }
+
+    @Test
+    void followersGetFillersForBillionsOfOffsetsAndTheLogStart() {
+        long start = 5L << 31;
+
+        assertThat(copy(end().epoch(), 0, start, Fillers.between(0, start))).isEqualTo(CopyTarget.Result.COMMITTED);
+        copyNext(Batches.of("first"));
+
+        awaitHighWatermark(start + 1);
+        await().until(() -> replicas.values().stream()
+                .allMatch(replica -> replica.snapshot().logStartOffset() == start));
+    }
+
+    @Test
+    void producersAreRefusedAndMarkersWriteNothing() {
+        copyNext(Batches.transactional(PRODUCER, 0, 0, "open"));
+        Replica leader = replicas.get(leader());
+
+        assertThat(produce(leader, -1, Batches.of("mine")).error()).isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(result(leader.deleteRecords(1).toCompletableFuture()).error())
+                .isEqualTo(Errors.POLICY_VIOLATION);
+        EndRequest commit = new EndRequest(
+                PRODUCER, (short) 0, true, 0, false, EndRequest.UNKNOWN, EndRequest.UNKNOWN, EndRequest.UNKNOWN);
+        assertThat(result(leader.endTransaction(commit).toCompletableFuture())).isEqualTo(Errors.NONE);
+
+        assertThat(leader.snapshot().logEndOffset()).isEqualTo(1);
+        assertThat(leader.snapshot().lastStableOffset()).isZero();
+    }
+
+    @Test
+    void afterThePromotionNoReplicaKnowsAProducerOfTheSourceAlsoAfterACrash() {
+        copyNext(Batches.idempotent(PRODUCER, 0, 0, "theirs"));
+        copyNext(Batches.transactional(PRODUCER + 1, 0, 0, "open"));
+
+        promote();
+        awaitHighWatermark(4);
+        ReplicaHost follower = followers(leader()).get(0);
+        follower.kit.stop(actors.get(follower));
+        start(follower);
+
+        assertThat(hosts).allSatisfy(host -> assertThat(producers(host)).isEmpty());
+        Replica leader = replicas.get(leader());
+        assertThat(leader.snapshot().lastStableOffset()).isEqualTo(3);
+        assertThat(produce(leader, -1, Batches.idempotent(PRODUCER, 0, 0, "ours"))
+                        .baseOffset())
+                .isEqualTo(4);
+    }
+}

@@ -1,0 +1,28 @@
+package barnabas.simulation.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Rules Y7, Y8, Y11, Y12 and Y18 with a source that changes. */
+class CopySimulationTest {
+    private static final int SEEDS = Integer.getInteger("simulation.seeds", 1000);
+
+    @Test
+    void aCopyIsLevelWithItsSourceOrHasStoppedAtATruncation() {
+        long stopped = LongStream.rangeClosed(1, SEEDS)
+                .filter(CopySimulationTest::play)
+                .count();
+
+        assertThat(stopped).isBetween(SEEDS / 20L, SEEDS / 2L);
+    }
+
+    private static boolean play(long seed) {
+        try {
+            return CopySimulation.play(seed);
+        } catch (AssertionError | RuntimeException failure) {
+            throw new AssertionError("seed=" + seed, failure);
+        }
+    }
+}
