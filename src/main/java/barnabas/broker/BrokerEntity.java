@@ -281,7 +281,7 @@ public final class BrokerEntity {
 
     /** Rule Y2: unlike a target, an era counts also if the image is not up to date. */
     private static void announceEra(@Nullable PartitionImage partition, ActorRef<ReplicaCommand> replica) {
-        if (partition != null && partition.era() > 0) {
+        if (partition != null && partition.firstEpochOfEra() > 0) {
             replica.tell(new ReplicaCommand.LearnEra());
         }
     }

@@ -51,11 +51,12 @@ public final class InitialVoters {
     public static Optional<MirrorEra> era(MetadataImage image, PartitionId partition, ReplicaId self) {
         TopicImage topic = image.topic(partition.topicId());
         PartitionImage replicaSet = topic == null ? null : topic.partition(partition.partition());
-        if (topic == null || replicaSet == null || replicaSet.era() == 0) {
+        if (topic == null || replicaSet == null || replicaSet.firstEpochOfEra() == 0) {
             return Optional.empty();
         }
-        String mirror = topic.mirrored() == null ? "" : topic.mirrored().mirror();
-        return Optional.of(new MirrorEra(mirror, replicaSet.era(), new Membership(listFor(image, partition, self))));
+        String mirror = topic.origin() == null ? "" : topic.origin().mirror();
+        return Optional.of(
+                new MirrorEra(mirror, replicaSet.firstEpochOfEra(), new Membership(listFor(image, partition, self))));
     }
 
     private static ReplicaId replica(MetadataImage image, BrokerId broker, Uuid stored, ReplicaId self) {

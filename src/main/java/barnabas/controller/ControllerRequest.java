@@ -148,7 +148,9 @@ public sealed interface ControllerRequest {
         @Override
         public boolean repeatable() {
             return changes.stream()
-                    .allMatch(change -> change instanceof MirrorChange.Stop || change instanceof MirrorChange.Promote);
+                    .noneMatch(change -> change instanceof MirrorChange.Create
+                            || change instanceof MirrorChange.Delete
+                            || change instanceof MirrorChange.AddTopic);
         }
     }
 }

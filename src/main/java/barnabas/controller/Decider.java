@@ -116,7 +116,7 @@ final class Decider {
         }
         if (request instanceof ControllerRequest.ChangeMirrors change) {
             return mapAnswer(
-                    new MirrorUpdates(image, this::topicCreation, placement).decide(change.changes()),
+                    new MirrorUpdates(image, this::topicCreation, placement, nodeConfigs).decide(change.changes()),
                     ControllerAnswer.Outcomes::new);
         }
         throw new IllegalArgumentException(

@@ -124,7 +124,7 @@ final class MetadataFields extends SimpleModule {
             for (BrokerId replica : partition.replicas()) {
                 out.writeNumber(replica.value());
             }
-            boolean marked = partition.manual() || partition.reason() != null || partition.era() > 0;
+            boolean marked = partition.manual() || partition.reason() != null || partition.firstEpochOfEra() > 0;
             boolean moved = partition.epoch() > 0 || marked;
             if (moved
                     || partition.founders().stream()
@@ -144,11 +144,11 @@ final class MetadataFields extends SimpleModule {
                 out.writeBoolean(partition.manual());
                 provider.defaultSerializeValue(partition.reason(), out);
             }
-            if (!partition.placement().isEmpty() || partition.era() > 0) {
+            if (!partition.placement().isEmpty() || partition.firstEpochOfEra() > 0) {
                 write(partition.placement(), out);
             }
-            if (partition.era() > 0) {
-                out.writeNumber(partition.era());
+            if (partition.firstEpochOfEra() > 0) {
+                out.writeNumber(partition.firstEpochOfEra());
             }
             out.writeEndArray();
         }

@@ -21,9 +21,12 @@ final class MirrorEvents {
     private static Stream<Event> of(MetadataRecord record, MetadataImage before, long nowMs) {
         if (record instanceof MetadataRecord.MirrorSet set) {
             MirrorImage mirror = set.mirror();
-            return before.mirrors().containsKey(mirror.name())
+            EventKind kind =
+                    before.mirrors().containsKey(mirror.name()) ? EventKind.CONFIG_CHANGED : EventKind.MIRROR_CREATED;
+            // A promotion has an event for each topic.
+            return mirror.promoted()
                     ? Stream.empty()
-                    : Stream.of(Event.of(EventKind.MIRROR_CREATED, nowMs, REQUESTED)
+                    : Stream.of(Event.of(kind, nowMs, REQUESTED)
                             .with("mirror", mirror.name())
                             .with("source", mirror.sourceClusterId()));
         }

@@ -69,6 +69,9 @@ final class RequestBytes {
         if (change instanceof MirrorChange.AddTopic add) {
             return 4 * OBJECT_BYTES + of(add.topic());
         }
+        if (change instanceof MirrorChange.CopySettings copy) {
+            return 2 * OBJECT_BYTES * (1 + copy.changes().size());
+        }
         if (change instanceof MirrorChange.Promote promote) {
             return 2 * OBJECT_BYTES
                     + promote.topics().stream()

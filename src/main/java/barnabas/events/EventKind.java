@@ -100,6 +100,8 @@ public enum EventKind {
     SCHEMAS_CHANGED,
 
     MIRROR_CREATED,
+    /** Partitions of a mirror that this broker leads have begun to wait, for example for the source (rule Y12). */
+    MIRROR_WAITING,
     /** A mirror does not copy a partition any more (rule Y12). */
     MIRROR_STOPPED,
     /** The source has deleted records before a mirror had copied them (rule Y11). */

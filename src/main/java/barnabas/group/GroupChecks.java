@@ -67,6 +67,7 @@ final class GroupChecks {
     /** Old consumers without a group store offsets under the empty name. Kafka permits that. */
     private static boolean mayBeNameless(GroupRequest request) {
         return request instanceof GroupRequest.CommitOffsets
+                || request instanceof GroupRequest.CopyOffsets
                 || request instanceof GroupRequest.FetchOffsets
                 || request instanceof GroupRequest.Describe
                 || request instanceof GroupRequest.DescribeConsumer
@@ -90,7 +91,7 @@ final class GroupChecks {
 
     /** Whether the request may create a group. */
     static boolean mayCreateGroup(GroupRequest request) {
-        if (request instanceof GroupRequest.AlterShareOffsets) {
+        if (request instanceof GroupRequest.AlterShareOffsets || request instanceof GroupRequest.CopyOffsets) {
             return true;
         }
         if (request instanceof GroupRequest.Join join) {

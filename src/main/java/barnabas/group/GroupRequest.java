@@ -1,5 +1,6 @@
 package barnabas.group;
 
+import java.util.List;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
@@ -288,6 +289,22 @@ public sealed interface GroupRequest extends GroupInput {
 
     /** Deletes the offsets of a topic that was deleted. Nobody waits for the response. */
     record ForgetTopic(String group, Uuid topicId) implements GroupRequest {
+        @Override
+        public OffsetDeleteResponseData refused(Errors error) {
+            return new OffsetDeleteResponseData().setErrorCode(error.code());
+        }
+
+        @Override
+        public boolean isExclusive() {
+            return true;
+        }
+    }
+
+    /**
+     * Offsets of a mirror's source (rules Y15, Y16). NON_EMPTY_GROUP means that the group has members here, and
+     * GROUP_ID_NOT_FOUND that a group of the other kind has its name. No client gets the response.
+     */
+    record CopyOffsets(String group, boolean isForShareGroup, List<CopiedOffset> offsets) implements GroupRequest {
         @Override
         public OffsetDeleteResponseData refused(Errors error) {
             return new OffsetDeleteResponseData().setErrorCode(error.code());

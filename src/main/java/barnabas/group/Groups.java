@@ -253,7 +253,9 @@ public final class Groups {
         }
         Group group = known != null ? known : getOrCreate(request.group(), nowMs);
         Topics current = topics.get();
-        if (!ShareDecision.tryHandle(group, caller, request, current, tokens, nowMs, out)) {
+        if (request instanceof GroupRequest.CopyOffsets copy) {
+            new CopiedOffsets(group, copy, current, nowMs).decide(caller.ticket(), out);
+        } else if (!ShareDecision.tryHandle(group, caller, request, current, tokens, nowMs, out)) {
             new Decision(group, caller, current, nowMs, out).on(request, uniqueIds);
         }
     }

@@ -129,7 +129,7 @@ final class OffsetAnswers {
             return answer.setCommittedOffset(NO_OFFSET).setCommittedLeaderEpoch(NO_EPOCH);
         }
         return answer.setCommittedOffset(offset.offset())
-                .setCommittedLeaderEpoch(offset.leaderEpoch())
+                .setCommittedLeaderEpoch(CopiedOffsets.withoutMark(offset.leaderEpoch()))
                 .setMetadata(offset.metadata());
     }
 }

@@ -144,7 +144,7 @@ final class OffsetCommits {
                 new TopicPartition(topic.name(), partition.partitionIndex()),
                 new CommittedOffset(
                         partition.committedOffset(),
-                        partition.committedLeaderEpoch(),
+                        CopiedOffsets.withoutMark(partition.committedLeaderEpoch()),
                         metadata == null ? "" : metadata,
                         nowMs,
                         retention == DEFAULT_RETENTION ? -1 : nowMs + retention,

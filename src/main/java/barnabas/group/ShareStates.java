@@ -64,8 +64,13 @@ final class ShareStates {
 
     /** Whether a share partition has a state, or gets one with a write that is under way. */
     boolean has(TopicIdPartition partition) {
+        return latest(partition) != null;
+    }
+
+    /** The state without its base, when all writes under way are committed. Null if there is none. */
+    @Nullable ShareState latest(TopicIdPartition partition) {
         Entry entry = entries.get(partition);
-        return entry != null && entry.latest.head != null;
+        return entry == null ? null : entry.latest.head;
     }
 
     /** The share partitions of which something is stored or being written. */

@@ -45,9 +45,9 @@ public final class ForcedMembership {
     private static Map<Long, Short> openTransactions(LogView log) throws IOException {
         Map<Long, Short> open = new TreeMap<>();
         log.forEachHeader(log.segments()[0].baseOffset(), header -> {
-            if (header.isEndMarker()) {
+            if (header.isEndMarker() && header.recordCount() > 0) {
                 open.remove(header.producerId());
-            } else if (header.isTransactional()) {
+            } else if (header.isTransactional() && !header.isControl()) {
                 open.put(header.producerId(), header.producerEpoch());
             }
             return true;

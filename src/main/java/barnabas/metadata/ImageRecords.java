@@ -91,19 +91,19 @@ public final class ImageRecords {
     private static void addTopic(TopicImage topic, List<MetadataRecord> records) {
         List<PartitionImage> partitions = topic.partitions();
         int first = Math.min(partitions.size(), PARTITIONS_MAX);
-        MirroredTopic mirrored = topic.mirrored();
+        MirroredTopic origin = topic.origin();
         records.add(new TopicCreated(
                 topic.id(),
                 topic.name(),
                 partitions.subList(0, first),
                 topic.configs(),
-                mirrored == null ? null : new MirroredTopic(mirrored.mirror(), mirrored.sourceId())));
+                origin == null ? null : new MirroredTopic(origin.mirror(), origin.sourceId())));
         for (int from = first; from < partitions.size(); from += PARTITIONS_MAX) {
             int to = Math.min(partitions.size(), from + PARTITIONS_MAX);
             records.add(new PartitionsAdded(topic.id(), partitions.subList(from, to)));
         }
-        if (mirrored != null) {
-            mirrored.stops()
+        if (origin != null) {
+            origin.stops()
                     .forEach((partition, reason) ->
                             records.add(new MetadataRecord.CopyStopped(topic.id(), partition, reason)));
         }

@@ -220,7 +220,7 @@ public final class MetadataImage {
     public List<TopicImage> topicsOf(String mirror) {
         return topicsByName.values().stream()
                 .filter(topic ->
-                        topic.mirrored() != null && topic.mirrored().mirror().equals(mirror))
+                        topic.origin() != null && topic.origin().mirror().equals(mirror))
                 .sorted(Comparator.comparing(TopicImage::name))
                 .toList();
     }
@@ -238,7 +238,7 @@ public final class MetadataImage {
         }
         if (record instanceof MetadataRecord.TopicCreated created) {
             TopicImage topic = new TopicImage(
-                    created.id(), created.name(), created.partitions(), created.configs(), created.mirrored());
+                    created.id(), created.name(), created.partitions(), created.configs(), created.origin());
             return withTopic(topic, index.plus(topic, topic.partitions()));
         }
         if (record instanceof MetadataRecord.PartitionsAdded added) {
@@ -307,7 +307,7 @@ public final class MetadataImage {
                             topicsOf(deleted.name()).stream()
                                     .map(TopicImage::id)
                                     .toList(),
-                            topic -> topic.withMirrored(null))
+                            topic -> topic.withOrigin(null))
                     .with(draft -> draft.mirrors = mirrors.minus(deleted.name()));
         }
         if (record instanceof MetadataRecord.CopyStopped stopped) {
@@ -347,7 +347,7 @@ public final class MetadataImage {
                 index.minus(topic, List.of(before)).plus(topic, List.of(after)));
     }
 
-    private static Map<String, String> merged(Map<String, String> configs, Map<String, @Nullable String> changes) {
+    static Map<String, String> merged(Map<String, String> configs, Map<String, @Nullable String> changes) {
         Map<String, String> result = new HashMap<>(configs);
         changes.forEach((name, value) -> {
             if (value == null) {

@@ -66,7 +66,7 @@ public sealed interface MetadataRecord {
             String name,
             List<PartitionImage> partitions,
             Map<String, String> configs,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirroredTopic mirrored)
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirroredTopic origin)
             implements MetadataRecord {
         /** A topic that no mirror has created. */
         public TopicCreated(Uuid id, String name, List<PartitionImage> partitions, Map<String, String> configs) {

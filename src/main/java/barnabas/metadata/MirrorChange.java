@@ -3,12 +3,16 @@ package barnabas.metadata;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /** A change of a mirror that a broker asks the controller for. {@link MirrorUpdates} decides on it. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
 @JsonSubTypes({
     @JsonSubTypes.Type(value = MirrorChange.Create.class, name = "create"),
+    @JsonSubTypes.Type(value = MirrorChange.Update.class, name = "update"),
+    @JsonSubTypes.Type(value = MirrorChange.CopySettings.class, name = "copy-settings"),
     @JsonSubTypes.Type(value = MirrorChange.Delete.class, name = "delete"),
     @JsonSubTypes.Type(value = MirrorChange.AddTopic.class, name = "add-topic"),
     @JsonSubTypes.Type(value = MirrorChange.AddPartitions.class, name = "add-partitions"),
@@ -18,12 +22,19 @@ import org.apache.kafka.common.Uuid;
 public sealed interface MirrorChange {
     record Create(MirrorImage mirror) implements MirrorChange {}
 
+    /** Null leaves a value as it is. Topics that are copied already stay so. */
+    record Update(String mirror, @Nullable String topics, @Nullable String exclude, @Nullable Long throttle)
+            implements MirrorChange {}
+
     record Delete(String mirror) implements MirrorChange {}
 
     /** @param sourceClusterId tells the mirror from a former one with the same name */
     record AddTopic(String mirror, String sourceClusterId, Uuid sourceId, NewTopic topic) implements MirrorChange {}
 
     record AddPartitions(Uuid topicId, int totalCount) implements MirrorChange {}
+
+    /** @param changes a null value returns a setting to this cluster's default */
+    record CopySettings(Uuid topicId, Map<String, @Nullable String> changes) implements MirrorChange {}
 
     /** Ends the copying of a partition for good (rule Y12). */
     record Stop(Uuid topicId, int partition, String reason) implements MirrorChange {}

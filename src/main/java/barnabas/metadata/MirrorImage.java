@@ -10,9 +10,13 @@ import org.apache.kafka.common.protocol.Errors;
  * @param sourceClusterId the id that the source had when the mirror was created
  * @param topics a regular expression for the whole names of the topics to copy
  * @param exclude the same for those among them that are left out; empty if none is
+ * @param throttle how many bytes per second each broker fetches at most (rule Y13), or {@link #NO_THROTTLE}
  * @param promoted whether all its topics were promoted at once, so that it looks for no new ones (rule Y21)
  */
-public record MirrorImage(String name, String sourceClusterId, String topics, String exclude, boolean promoted) {
+public record MirrorImage(
+        String name, String sourceClusterId, String topics, String exclude, long throttle, boolean promoted) {
+    public static final long NO_THROTTLE = -1;
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,100}");
 
     /** The name is part of the path of a file, so it must not lead out of that file's folder. */
@@ -24,6 +28,6 @@ public record MirrorImage(String name, String sourceClusterId, String topics, St
     }
 
     MirrorImage asPromoted() {
-        return new MirrorImage(name, sourceClusterId, topics, exclude, true);
+        return new MirrorImage(name, sourceClusterId, topics, exclude, throttle, true);
     }
 }

@@ -1,17 +1,23 @@
 package barnabas.metadata;
 
+import barnabas.config.TopicConfigs;
 import barnabas.metadata.MetadataRecord.PartitionsAdded;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.model.Eras;
 import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Decides the changes of mirrors and of their topics. Each change sees what those before it have led to. */
 public final class MirrorUpdates {
@@ -26,11 +32,20 @@ public final class MirrorUpdates {
 
     private final Function<MetadataImage, TopicCreation> creations;
     private final Placement placement;
+    private final Map<String, String> node;
     private final List<MetadataRecord> records = new ArrayList<>();
     private MetadataImage image;
 
-    /** @param creations decides on new topics for an image */
-    public MirrorUpdates(MetadataImage image, Function<MetadataImage, TopicCreation> creations, Placement placement) {
+    /**
+     * @param creations decides on new topics for an image
+     * @param node the node's configuration file, by broker key
+     */
+    public MirrorUpdates(
+            MetadataImage image,
+            Function<MetadataImage, TopicCreation> creations,
+            Placement placement,
+            Map<String, String> node) {
+        this.node = node;
         this.image = image;
         this.creations = creations;
         this.placement = placement;
@@ -47,6 +62,10 @@ public final class MirrorUpdates {
     private Outcome decide(MirrorChange change) {
         if (change instanceof MirrorChange.Create create) {
             return create(create.mirror());
+        } else if (change instanceof MirrorChange.Update update) {
+            return update(update);
+        } else if (change instanceof MirrorChange.CopySettings copy) {
+            return copySettings(copy);
         } else if (change instanceof MirrorChange.Delete delete) {
             return delete(delete.mirror());
         } else if (change instanceof MirrorChange.AddTopic add) {
@@ -76,6 +95,49 @@ public final class MirrorUpdates {
             return Outcome.refused(Errors.POLICY_VIOLATION, "A cluster can have " + MIRRORS_MAX + " mirrors.");
         }
         return add(new MetadataRecord.MirrorSet(mirror));
+    }
+
+    private Outcome update(MirrorChange.Update update) {
+        MirrorImage before = image.mirrors().get(update.mirror());
+        if (before == null) {
+            return unknown(update.mirror());
+        }
+        if (before.promoted()) {
+            return Outcome.refused(
+                    Errors.INVALID_REQUEST, "The mirror '" + before.name() + "' is promoted, and copies nothing.");
+        }
+        return add(new MetadataRecord.MirrorSet(new MirrorImage(
+                before.name(),
+                before.sourceClusterId(),
+                Objects.requireNonNullElse(update.topics(), before.topics()),
+                Objects.requireNonNullElse(update.exclude(), before.exclude()),
+                Objects.requireNonNullElse(update.throttle(), before.throttle()),
+                false)));
+    }
+
+    /** One value that is refused here must not hold back the others, such as a longer retention. */
+    private Outcome copySettings(MirrorChange.CopySettings copy) {
+        Outcome together = copySettings(copy.topicId(), copy.changes());
+        if (!together.succeeded()) {
+            new TreeMap<>(copy.changes())
+                    .forEach((key, value) -> copySettings(copy.topicId(), Collections.singletonMap(key, value)));
+        }
+        return together;
+    }
+
+    private Outcome copySettings(Uuid topicId, Map<String, @Nullable String> changes) {
+        TopicImage topic = image.topic(topicId);
+        if (topic == null || !topic.isMirrored()) {
+            return Outcome.DONE;
+        }
+        Map<String, String> after = MetadataImage.merged(topic.configs(), changes);
+        Outcome valid = TopicConfigs.validate(after);
+        valid = valid.succeeded()
+                ? TieringConfigs.validateTopic(image, topic.name(), topic.configs(), after, node)
+                : valid;
+        return valid.succeeded() && !after.equals(topic.configs())
+                ? add(new MetadataRecord.TopicConfigChanged(topicId, changes))
+                : valid;
     }
 
     /** Rule Y21: nothing could promote a topic that has lost its mirror. */

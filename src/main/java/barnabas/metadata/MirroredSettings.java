@@ -14,7 +14,19 @@ public final class MirroredSettings {
     private static final List<String> OWN_PREFIXES = List.of("flush.", "barnabas.");
     private static final List<String> TIERING_PREFIXES = List.of("remote.", "local.retention.");
 
+    private static final Set<String> OF_DELETION = Set.of(
+            TopicConfig.CLEANUP_POLICY_CONFIG,
+            TopicConfig.RETENTION_MS_CONFIG,
+            TopicConfig.RETENTION_BYTES_CONFIG,
+            TopicConfig.DELETE_RETENTION_MS_CONFIG,
+            TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG);
+
     private MirroredSettings() {}
+
+    /** A topic stores these even if they equal the default, because another broker or a later default could delete more. */
+    public static boolean decidesOnDeletion(String key) {
+        return OF_DELETION.contains(key);
+    }
 
     /** Whether the source decides on this setting, so that nobody may change it here (rule Y9). */
     public static boolean isCopied(String key) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the balancer moves the replicas; null if no move is under way, or if it is an operator's
  * @param manual whether an operator has placed the replicas, so that the balancer leaves them alone (rule W3)
  * @param placement where the operator has placed them, once the balancer has had to change that; otherwise empty
- * @param era the first epoch of the newest era, whose voters are the {@code founders} (rule Y1); 0 unless a mirror has
+ * @param firstEpochOfEra the first epoch of the newest era, whose voters are the {@code founders} (rule Y1); 0 unless a mirror has
  *     created the partition
  */
 public record PartitionImage(
@@ -40,7 +40,7 @@ public record PartitionImage(
         @Nullable MoveReason reason,
         boolean manual,
         List<BrokerId> placement,
-        int era) {
+        int firstEpochOfEra) {
     /**
      * An initial voter of the partition.
      *
@@ -188,12 +188,12 @@ public record PartitionImage(
                 moved.reason(),
                 moved.manual(),
                 moved.placement(),
-                era);
+                firstEpochOfEra);
     }
 
     /** Whether the partition is a copy that is not promoted yet. Its voters cannot change until then. */
     public boolean isMirrored() {
-        return Eras.isMirrored(era);
+        return Eras.isMirrored(firstEpochOfEra);
     }
 
     /** Refuses a target that would change the voters of a mirrored partition. Their order may change. */

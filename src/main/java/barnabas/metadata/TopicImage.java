@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * A topic. Its partitions are in the order of their numbers. {@code configs} has the configuration values that were set
  * for it, without defaults.
  *
- * @param mirrored null unless a mirror has created the topic, and still exists
+ * @param origin null unless a mirror has created the topic, and still exists
  */
 public record TopicImage(
         Uuid id,
         String name,
         List<PartitionImage> partitions,
         Map<String, String> configs,
-        @Nullable MirroredTopic mirrored) {
+        @Nullable MirroredTopic origin) {
     public TopicImage {
         partitions = PartitionList.copyOf(partitions);
         configs = Map.copyOf(configs);
@@ -37,18 +37,18 @@ public record TopicImage(
 
     /** Whether the topic is the copy of a mirror, and is not promoted yet. */
     public boolean isMirrored() {
-        return mirrored != null && partitions.get(0).isMirrored();
+        return origin != null && partitions.get(0).isMirrored();
     }
 
     /** Why its mirror does not copy a partition any more; null if there is no such stop. */
     public @Nullable String stopOf(int partition) {
-        return mirrored == null ? null : mirrored.stops().get(partition);
+        return origin == null ? null : origin.stops().get(partition);
     }
 
     /** Refuses a change if the topic is mirrored (rule Y9). */
     public Outcome validateNotMirrored() {
-        return mirrored != null && isMirrored()
-                ? Outcome.refused(Errors.POLICY_VIOLATION, MirroredTopic.readOnly(name, mirrored.mirror()))
+        return origin != null && isMirrored()
+                ? Outcome.refused(Errors.POLICY_VIOLATION, MirroredTopic.readOnly(name, origin.mirror()))
                 : Outcome.DONE;
     }
 
@@ -57,19 +57,19 @@ public record TopicImage(
     }
 
     TopicImage withPartitions(List<PartitionImage> changed) {
-        return new TopicImage(id, name, changed, configs, mirrored);
+        return new TopicImage(id, name, changed, configs, origin);
     }
 
     TopicImage withConfigs(Map<String, String> changed) {
-        return new TopicImage(id, name, partitions, changed, mirrored);
+        return new TopicImage(id, name, partitions, changed, origin);
     }
 
-    TopicImage withMirrored(@Nullable MirroredTopic changed) {
+    TopicImage withOrigin(@Nullable MirroredTopic changed) {
         return new TopicImage(id, name, partitions, configs, changed);
     }
 
     TopicImage withStop(int partition, String reason) {
-        return mirrored == null ? this : withMirrored(mirrored.withStop(partition, reason));
+        return origin == null ? this : withOrigin(origin.withStop(partition, reason));
     }
 
     TopicImage promoted() {

@@ -29,7 +29,8 @@ public final class CopyPlan {
     /** Fillers up to here take 65,536 batches. */
     static final long OFFSET_LIMIT = 1L << 46;
 
-    static final int CRC_FAILURES_MAX = 3;
+    /** How often the source may return a damaged batch at one offset. */
+    public static final int FAILURES_MAX = 3;
 
     /** The caller appends first, and then fetches from another offset or stops. */
     public record Step(@Nullable Append append, OptionalLong fetchFrom, @Nullable String stop) {
@@ -55,6 +56,9 @@ public final class CopyPlan {
     /** Null if there is nothing to compare. */
     private @Nullable BatchHeader last;
 
+    /** What the source has deleted before the mirror first saw it does not count as missed. */
+    private boolean isFirstCopy;
+
     private long knownStart;
     private long corruptOffset = -1;
     private int crcFailures;
@@ -62,6 +66,7 @@ public final class CopyPlan {
     /** @param lastBatch null if the log has no batch */
     public CopyPlan(long end, @Nullable BatchHeader lastBatch, int batchBytesMax) {
         this.end = end;
+        this.isFirstCopy = end == 0;
         this.last = lastBatch == null || lastBatch.isFiller() ? null : lastBatch;
         this.batchBytesMax = batchBytesMax;
     }
@@ -69,6 +74,11 @@ public final class CopyPlan {
     /** Where the log ends when all that was planned is appended. */
     public long end() {
         return end;
+    }
+
+    /** The newest timestamp in the last batch; -1 if that has none. */
+    public long lastTimestamp() {
+        return last == null ? BatchHeader.NO_TIMESTAMP : last.maxTimestamp();
     }
 
     /** Whether the source is known to continue this log. */
@@ -99,7 +109,9 @@ public final class CopyPlan {
         if (fetched.isEmpty() && phase == Phase.COMPARING && sourceStart < end) {
             return sourceEnd < end ? probe() : Step.NOTHING;
         }
-        return fetched.isEmpty() ? onEmpty(sourceStart, sourceEnd) : onBatches(fetched, sourceStart);
+        Step step = fetched.isEmpty() ? onEmpty(sourceStart, sourceEnd) : onBatches(fetched, sourceStart, sourceEnd);
+        isFirstCopy &= end == 0 && sourceEnd > 0;
+        return step;
     }
 
     /** A new leader of the source can have our records above its high watermark. Only its refusal shows a loss. */
@@ -112,7 +124,7 @@ public final class CopyPlan {
         phase = Phase.COPYING;
         long from = end;
         List<ByteBuffer> fillers = new ArrayList<>();
-        // Otherwise the start could lie within a batch, which is copied as a whole.
+        // While the source has records, its start can lie within a batch, and that batch is copied as a whole.
         if (sourceEnd <= sourceStart && sourceEnd > end) {
             if (sourceEnd >= OFFSET_LIMIT) {
                 return new Step(null, OptionalLong.empty(), tooHigh(sourceEnd));
@@ -122,13 +134,14 @@ public final class CopyPlan {
         return new Step(append(from, fillers, sourceStart, end), OptionalLong.empty(), null);
     }
 
-    private Step onBatches(List<ByteBuffer> fetched, long sourceStart) {
+    private Step onBatches(List<ByteBuffer> fetched, long sourceStart, long sourceEnd) {
         long from = end;
         long firstOffset = BatchHeader.read(fetched.get(0), 0).baseOffset();
         List<ByteBuffer> planned = new ArrayList<>(fetched.size());
         for (ByteBuffer batch : fetched) {
             BatchHeader header = BatchHeader.read(batch, 0);
-            boolean isIntact = BatchHeader.hasValidCrc(batch, 0);
+            // The CRC does not cover the base offset.
+            boolean isIntact = BatchHeader.hasValidCrc(batch, 0) && header.baseOffset() < sourceEnd;
             String stop = isIntact ? add(header, batch, planned) : countCrcFailure(header);
             if (stop != null || !isIntact) {
                 // The log start must not follow a source that has not passed the comparison.
@@ -145,7 +158,6 @@ public final class CopyPlan {
             return null;
         }
         knownStart = Math.max(knownStart, sourceStart);
-        boolean isFirstCopy = from == 0;
         long missed = isFirstCopy ? 0 : Math.max(0, Math.min(sourceStart, firstOffset) - from);
         return new Append(from, planned, knownStart, missed);
     }
@@ -153,7 +165,9 @@ public final class CopyPlan {
     private @Nullable String countCrcFailure(BatchHeader header) {
         crcFailures = header.baseOffset() == corruptOffset ? crcFailures + 1 : 1;
         corruptOffset = header.baseOffset();
-        return crcFailures < CRC_FAILURES_MAX ? null : describe(header) + " does not match its CRC";
+        return crcFailures < FAILURES_MAX
+                ? null
+                : describe(header) + " does not match its CRC, or lies beyond the source's end";
     }
 
     /** Returns why the batch cannot follow, or null. */
@@ -169,7 +183,7 @@ public final class CopyPlan {
         if (fault != null) {
             return fault;
         }
-        if (header.isControl() && ControlBatches.readEndMarker(batch) == null) {
+        if (header.isRaftControl()) {
             fill(header.nextOffset(), planned); // it would pass for an entry of our own consensus
         } else {
             fill(header.baseOffset(), planned);

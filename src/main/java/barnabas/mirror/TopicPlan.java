@@ -15,35 +15,36 @@ import barnabas.metadata.TopicImage;
 import barnabas.mirror.TopicProblem.Kind;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a mirror's topics with those of its source, and decides on the changes here (rules Y12, Y14). */
 public final class TopicPlan {
-    /** A setting of the source that a new topic does not get. */
-    public record RefusedSetting(String topic, String key, String reason) {}
-
     private final MetadataImage image;
     private final MirrorImage mirror;
     private final BrokerConfigLayers defaults;
+    private final List<ConfigEntry> ownDefaults;
     private final Set<Uuid> goneBefore;
     private final Map<String, MirrorChange> additions = new TreeMap<>();
     private final List<MirrorChange> stops = new ArrayList<>();
     private final List<TopicProblem> problems = new ArrayList<>();
-    private final List<RefusedSetting> refusedSettings = new ArrayList<>();
-    private final Set<Uuid> gone = new HashSet<>();
+    private final Map<String, MirrorChange> settingChanges = new TreeMap<>();
+    private final Set<String> followed = new HashSet<>();
+    private final Map<Uuid, String> gone = new HashMap<>();
 
     /**
      * @param image from BEFORE the source was asked, so that the source was asked for each of its mirrored topics
      * @param defaults the settings of this cluster's brokers
-     * @param goneBefore {@link #gone} of the plan before
+     * @param goneBefore the ids in {@link #gone} of the plan before
      */
     public TopicPlan(
             MetadataImage image,
@@ -54,6 +55,7 @@ public final class TopicPlan {
         this.image = image;
         this.mirror = mirror;
         this.defaults = defaults;
+        this.ownDefaults = ConfigDescriptions.topic(Map.of(), defaults);
         this.goneBefore = goneBefore;
         List<TopicImage> mirrored = image.topicsOf(mirror.name()).stream()
                 .filter(TopicImage::isMirrored)
@@ -76,6 +78,11 @@ public final class TopicPlan {
         return additions;
     }
 
+    /** By the names of the topics. */
+    public Map<String, MirrorChange> settingChanges() {
+        return settingChanges;
+    }
+
     public List<MirrorChange> stops() {
         return stops;
     }
@@ -84,25 +91,27 @@ public final class TopicPlan {
         return problems;
     }
 
-    public List<RefusedSetting> refusedSettings() {
-        return refusedSettings;
+    /** The mirrored topics that the source still has, with the same ids. */
+    public Set<String> followed() {
+        return followed;
     }
 
-    /** The mirrored topics that the source does not seem to have any more. */
-    public Set<Uuid> gone() {
+    /** The mirrored topics that the source does not seem to have any more, with their names. */
+    public Map<Uuid, String> gone() {
         return gone;
     }
 
     private void follow(TopicImage topic, SourceTopics.@Nullable Topic atSource) {
         if (atSource == null) {
             stopIfStillGone(topic, "the source has deleted the topic");
-        } else if (!atSource.id()
-                .equals(Objects.requireNonNull(topic.mirrored()).sourceId())) {
+        } else if (!atSource.id().equals(Objects.requireNonNull(topic.origin()).sourceId())) {
             stopIfStillGone(topic, "the source has deleted the topic, and created another one with its name");
         } else {
             if (atSource.partitions() > topic.partitions().size()) {
                 additions.put(topic.name(), new MirrorChange.AddPartitions(topic.id(), atSource.partitions()));
             }
+            followed.add(topic.name());
+            followSettings(topic, atSource);
             if (isTiered(atSource) && !TieringConfigs.isTiered(image, topic)) {
                 problems.add(new TopicProblem(
                         topic.name(),
@@ -112,13 +121,23 @@ public final class TopicPlan {
         }
     }
 
+    private void followSettings(TopicImage topic, SourceTopics.Topic atSource) {
+        Map<String, @Nullable String> changes = settings(topic.name(), atSource, MirroredSettings::isCopied);
+        changes.entrySet()
+                .removeIf(wanted ->
+                        Objects.equals(wanted.getValue(), topic.configs().get(wanted.getKey())));
+        if (!changes.isEmpty()) {
+            settingChanges.put(topic.name(), new MirrorChange.CopySettings(topic.id(), changes));
+        }
+    }
+
     private static boolean isTiered(SourceTopics.Topic topic) {
         return Boolean.parseBoolean(topic.settings().get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG));
     }
 
     /** A stop is final, and one broker of the source can have outdated metadata. So it takes two answers in a row. */
     private void stopIfStillGone(TopicImage topic, String reason) {
-        gone.add(topic.id());
+        gone.put(topic.id(), topic.name());
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
             if (goneBefore.contains(topic.id()) && topic.stopOf(partition) == null) {
                 stops.add(new MirrorChange.Stop(topic.id(), partition, reason));
@@ -129,33 +148,44 @@ public final class TopicPlan {
     private void addIfNew(String name, SourceTopics.Topic atSource) {
         TopicImage here = image.topic(name);
         if (here == null) {
-            NewTopic topic = new NewTopic(name, atSource.partitions(), -1, Map.of(), settings(name, atSource));
+            boolean hasStore = defaults.value(TieringRows.HAS_STORE);
+            Map<String, String> own = new TreeMap<>();
+            settings(
+                            name,
+                            atSource,
+                            key -> MirroredSettings.isCopied(key) || (hasStore && MirroredSettings.isOfTiering(key)))
+                    .forEach((key, value) -> own.compute(key, (same, none) -> value));
+            NewTopic topic = new NewTopic(name, atSource.partitions(), -1, Map.of(), own);
             additions.put(
                     name, new MirrorChange.AddTopic(mirror.name(), mirror.sourceClusterId(), atSource.id(), topic));
-        } else if (here.mirrored() == null || !here.mirrored().mirror().equals(mirror.name())) {
+        } else if (here.origin() == null || !here.origin().mirror().equals(mirror.name())) {
             problems.add(new TopicProblem(
                     name, Kind.CONFLICT, "another topic has this name here: delete that one to get the copy"));
         }
     }
 
-    /** After the promotion, a default of this cluster could delete what the source had kept. */
-    private Map<String, String> settings(String topic, SourceTopics.Topic atSource) {
-        boolean hasStore = defaults.value(TieringRows.HAS_STORE);
+    /**
+     * The source's effective settings, because a default of this cluster could delete what the source had kept. The value is
+     * null where the default will do. A setting whose value is not valid here is left out.
+     */
+    private Map<String, @Nullable String> settings(
+            String topic, SourceTopics.Topic atSource, Predicate<String> isWanted) {
         Map<String, String> theirs = TopicConfigs.normalized(atSource.settings());
-        Map<String, String> differing = new TreeMap<>();
-        for (ConfigEntry ours : ConfigDescriptions.topic(Map.of(), defaults)) {
+        Map<String, @Nullable String> wanted = new TreeMap<>();
+        for (ConfigEntry ours : ownDefaults) {
             String key = ours.name();
             String value = theirs.get(key);
-            boolean isWanted = MirroredSettings.isCopied(key) || (hasStore && MirroredSettings.isOfTiering(key));
-            if (isWanted && value != null && !value.equals(ours.value())) {
-                Outcome valid = TopicConfigs.validate(Map.of(key, value));
-                if (valid.succeeded()) {
-                    differing.put(key, value);
-                } else {
-                    refusedSettings.add(new RefusedSetting(topic, key, String.valueOf(valid.message())));
-                }
+            if (value == null || !isWanted.test(key)) {
+                continue;
+            }
+            boolean isDefault = value.equals(ours.value()) && !MirroredSettings.decidesOnDeletion(key);
+            Outcome valid = isDefault ? Outcome.DONE : TopicConfigs.validate(Map.of(key, value));
+            if (valid.succeeded()) {
+                wanted.put(key, isDefault ? null : value);
+            } else {
+                problems.add(TopicProblem.refusedSetting(topic, valid));
             }
         }
-        return differing;
+        return wanted;
     }
 }

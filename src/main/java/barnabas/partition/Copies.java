@@ -55,10 +55,9 @@ final class Copies {
                 || copy.epoch() != node.term()
                 || copy.expectedEnd() != appender.end().endOffset()) {
             reply.complete(Result.REFUSED);
-        } else if (copy.missesRecords()
-                && !appender.producers().snapshot().inTransaction().isEmpty()) {
+        } else if (MissedMarkers.arePossible(copy, appender.producers())) {
             reply.complete(Result.MAY_MISS_MARKER);
-        } else if (copy.batches().isEmpty() || appendBatches(copy)) {
+        } else if (copy.batches().isEmpty() || appendBatches(copy, reply)) {
             epoch = copy.epoch();
             sourceStart = copy.sourceStart();
             uncommitted.add(copy.batches().isEmpty() ? 0 : appender.end().endOffset(), Long.MAX_VALUE, reply);
@@ -67,7 +66,7 @@ final class Copies {
         }
     }
 
-    private boolean appendBatches(CopyTarget.Copy copy) {
+    private boolean appendBatches(CopyTarget.Copy copy, CompletableFuture<Result> reply) {
         List<Integer> offsetCounts = new ArrayList<>(copy.batches().size());
         int bytes = 0;
         for (ByteBuffer batch : copy.batches()) {
@@ -75,9 +74,14 @@ final class Copies {
             bytes += batch.remaining();
         }
         Iterator<ByteBuffer> batches = copy.batches().iterator();
-        loop.input(
-                new Input.Copy(copy.epoch(), copy.expectedEnd(), offsetCounts),
-                place -> stamped(batches.next(), place));
+        try {
+            loop.input(
+                    new Input.Copy(copy.epoch(), copy.expectedEnd(), offsetCounts),
+                    place -> stamped(batches.next(), place));
+        } catch (RuntimeException bug) {
+            reply.complete(Result.REFUSED); // the copier keeps the bytes until it has an answer
+            throw bug;
+        }
         boolean isAppended = !batches.hasNext();
         if (isAppended) {
             outputs.readers().countAppended(bytes);

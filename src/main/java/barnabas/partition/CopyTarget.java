@@ -44,7 +44,7 @@ public interface CopyTarget {
         COMMITTED,
         /** The replica does not copy in this epoch or at this offset, or has lost its leadership since. */
         REFUSED,
-        /** Nothing was appended, because the marker of an open transaction may be among the missed records. */
+        /** Nothing was appended, because the source may have removed the marker of an open transaction. */
         MAY_MISS_MARKER
     }
 

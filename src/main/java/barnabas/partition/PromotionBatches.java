@@ -17,13 +17,13 @@ import java.util.Deque;
  */
 final class PromotionBatches implements BatchBytes {
     private final Deque<ProducerStates.Active> open;
-    private final LeaderBatches others;
+    private final LeaderBatches leaderBatches;
     private boolean isPromoted;
 
-    /** @param others the leader's further batches, which it may write in the same step */
-    PromotionBatches(ProducerStates producers, LeaderBatches others) {
+    /** @param leaderBatches the leader's further batches, which it may write in the same step */
+    PromotionBatches(ProducerStates producers, LeaderBatches leaderBatches) {
         this.open = new ArrayDeque<>(producers.snapshot().inTransaction());
-        this.others = others;
+        this.leaderBatches = leaderBatches;
     }
 
     Input input() {
@@ -33,9 +33,9 @@ final class PromotionBatches implements BatchBytes {
     @Override
     public BatchAppended of(Batch place) {
         if (isPromoted) {
-            return others.of(place);
+            return leaderBatches.of(place);
         }
-        long nowMs = others.clock().millis();
+        long nowMs = leaderBatches.clock().millis();
         ByteBuffer bytes;
         if (place.control() instanceof Control.Voters voters) {
             isPromoted = true;

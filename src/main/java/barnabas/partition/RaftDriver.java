@@ -123,18 +123,23 @@ final class RaftDriver {
             proposer.leadershipLost();
         }
         if (copies != null) {
-            continueMirrored(copies);
+            followSourceStart(copies.afterStep());
+            promoteIfDue();
         }
         proposer.proposeWaiting();
         outputs.checkInSyncIfDue();
         tiering.afterStep();
     }
 
-    private void continueMirrored(Copies ofMirror) {
-        long logStart = ofMirror.afterStep();
+    /** Rule Y10. */
+    private void followSourceStart(long logStart) {
         if (logStart > 0) {
             loop.input(deletionBelow(logStart));
         }
+    }
+
+    /** Rule Y17. */
+    private void promoteIfDue() {
         if (!node.logNamesVoters() && node.awaitsPromotionBatch(outputs.context())) {
             PromotionBatches promotion = new PromotionBatches(appender.producers(), leaderBatches);
             loop.input(promotion.input(), promotion);

@@ -269,7 +269,9 @@ final class Tiering {
         copiesTried = false;
         dropIsOverdue = dropDue > localStart;
         // Control batches at the end stay, because clients see the log end before them, also after a restart.
-        dropDue = Math.min(due.byLocalRetention(), readers.published().latestStableOffset());
+        // So does the last batch of a mirrored partition, which a new leader compares with the source (rule Y12).
+        long keptFrom = readers.published().latestStableOffset() - (node.logNamesVoters() ? 0 : 1);
+        dropDue = Math.min(due.byLocalRetention(), keptFrom);
         if (!hasRemoteRecords()) {
             return due.byRetention();
         }

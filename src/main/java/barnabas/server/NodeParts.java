@@ -166,7 +166,7 @@ final class NodeParts {
                 tiering,
                 balancing,
                 schemas,
-                new NodeMirrors(core),
+                new NodeMirrors(core, coordinators.groups()),
                 new NodeTopics(core, balancing, schemas, produceGate),
                 new NodeMonitoring(core, readiness, settings, coordinators, queues, tiering, balancing));
         this.coordinatorKinds = new CoordinatorKinds(

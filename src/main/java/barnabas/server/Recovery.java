@@ -109,10 +109,10 @@ public final class Recovery implements AutoCloseable {
     private final List<PartitionPlan> plans = new ArrayList<>();
 
     /** The partitions that a mirror has created. Their epochs are above those of all others (rule Y1). */
-    private final Set<PartitionId> ofMirrors = new HashSet<>();
+    private final Set<PartitionId> createdByMirrors = new HashSet<>();
 
     /** Those among them whose logs have no promotion batch. */
-    private final Set<PartitionId> mirrored = new HashSet<>();
+    private final Set<PartitionId> unpromoted = new HashSet<>();
 
     private final NodeConfig config;
     private final NodeStorage storage;
@@ -226,9 +226,9 @@ public final class Recovery implements AutoCloseable {
             BrokerConfigLayers defaults = image.configLayers(self.broker(), BrokerKeys.of(config));
             store.compare(id, log.view(), TopicConfigs.settings(topic.configs(), defaults));
             if (InitialVoters.era(image, id, self).isPresent()) {
-                ofMirrors.add(id);
+                createdByMirrors.add(id);
                 if (inLog.isEmpty()) {
-                    mirrored.add(id);
+                    unpromoted.add(id);
                     String reason = plan.reason() + "; it is promoted, so its mirror copies no more records into it";
                     return new PartitionPlan(id, plan.verdict(), plan.voters(), plan.end(), reason);
                 }
@@ -356,7 +356,7 @@ public final class Recovery implements AutoCloseable {
         List<PartitionPlan> wanted =
                 plans.stream().filter(PartitionPlan::needsChange).toList();
         for (PartitionPlan plan : wanted) {
-            int endOfEra = ofMirrors.contains(plan.partition()) ? Eras.END_OF_PROMOTED : Eras.FIRST_MIRRORED;
+            int endOfEra = createdByMirrors.contains(plan.partition()) ? Eras.END_OF_PROMOTED : Eras.FIRST_MIRRORED;
             if (plan.verdict() == Verdict.RECOVER && nextEpoch(plan) >= endOfEra) {
                 throw new ConfigException("partition " + plan.partition() + " would need the epoch " + nextEpoch(plan)
                         + " to get above those of its log and of the store, but epochs end at "
@@ -398,7 +398,7 @@ public final class Recovery implements AutoCloseable {
     private long nextEpoch(PartitionPlan plan) {
         int term = storage.stateLog().state(plan.partition().topicIdPartition()).term();
         int highest = Math.max(Math.max(term, plan.end().epoch()), store.highestEpoch(plan.partition()));
-        int lowest = ofMirrors.contains(plan.partition()) ? Eras.FIRST_PROMOTED : Position.NO_EPOCH;
+        int lowest = createdByMirrors.contains(plan.partition()) ? Eras.FIRST_PROMOTED : Position.NO_EPOCH;
         return (long) Math.max(lowest, highest) + Position.EPOCHS_PER_RECOVERY;
     }
 
@@ -411,7 +411,7 @@ public final class Recovery implements AutoCloseable {
                             .sound(state.bootId()))
                     .toCompletableFuture()
                     .join();
-            if (mirrored.contains(id)) {
+            if (unpromoted.contains(id)) {
                 ForcedMembership.promote(log, epoch, List.of(vote), System.currentTimeMillis());
             } else {
                 ForcedMembership.append(log, epoch, List.of(vote), System.currentTimeMillis());

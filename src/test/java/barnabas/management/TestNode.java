@@ -21,7 +21,6 @@ import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
 import barnabas.broker.mirror.MirrorParts;
-import barnabas.broker.mirror.RunningMirrors;
 import barnabas.broker.mirror.SourceFiles;
 import barnabas.broker.schema.RegistryApi;
 import barnabas.controller.ControllerApi;
@@ -181,6 +180,7 @@ public final class TestNode implements AutoCloseable {
                 replicas,
                 new SourceFiles(Path.of("no-mirrors"), 1 << 20),
                 brokerKeys,
+                0.85,
                 auditLog,
                 InstantSource.system(),
                 blocking);
@@ -211,7 +211,7 @@ public final class TestNode implements AutoCloseable {
                         system,
                         blocking),
                 new SchemasApi(EMPTY_REGISTRY, cluster, system),
-                new MirrorsApi(mirrors, new RunningMirrors(mirrors), () -> controller),
+                new MirrorsApi(mirrors, () -> controller),
                 new EmptyingApi(cluster, new RecordDeletion(SELF, metadata, replicas, brokerKeys), auditLog),
                 new GroupsApi(cluster, coordinators, replicas, shareLeaders, auditLog, blocking),
                 new DeadLettersApi(cluster, shareLeaders, auditLog, blocking),

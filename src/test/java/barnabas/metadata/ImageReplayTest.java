@@ -80,8 +80,8 @@ class ImageReplayTest {
             new BrokerRegistered(new BrokerId(4), 9, new Uuid(9, 4), "four", 9092, null),
             new BrokerConfigChanged(new BrokerId(4), Map.of("a", "b")),
             new MetadataRecord.BrokerRemoved(new BrokerId(4)),
-            new MetadataRecord.MirrorSet(new MirrorImage("old", "kafka", ".*", "x", false)),
-            new MetadataRecord.MirrorSet(new MirrorImage("older", "kafka", ".*", "", true)),
+            new MetadataRecord.MirrorSet(new MirrorImage("old", "kafka", ".*", "x", MirrorImage.NO_THROTTLE, false)),
+            new MetadataRecord.MirrorSet(new MirrorImage("older", "kafka", ".*", "", MirrorImage.NO_THROTTLE, true)),
             mirrored(1, "old"),
             mirrored(2, "old"),
             mirrored(3, "older"),
@@ -217,7 +217,7 @@ class ImageReplayTest {
         replay(true, snapshot.subList(0, 4));
         replay(false, List.of(new TopicDeleted(ORDERS)));
         replay(true, snapshot.subList(4, snapshot.size()));
-        assertThat(replay.image().topics()).isEmpty();
+        assertThat(replay.image().topics()).containsOnlyKeys("copy1", "copy2", "copy3");
         assertThat(replay.snapshotBytes()).isZero();
         replay.markGap();
         replay(true, snapshot.subList(0, 4));

@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class MirrorUpdatesTest {
-    private static final MirrorImage OLD = new MirrorImage("old", "kafka", ".*", "", false);
+    private static final MirrorImage OLD = new MirrorImage("old", "kafka", ".*", "", MirrorImage.NO_THROTTLE, false);
 
     private MetadataImage image =
             Clusters.of(1, 2, 3, 4).replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.MIRRORS));
@@ -29,7 +29,7 @@ class MirrorUpdatesTest {
         Function<MetadataImage, TopicCreation> creations = before -> new TopicCreation(
                 before, new TopicDefaults(4, 3, 1), Uuid::randomUuid, Clusters.placement(1), Map.of());
         Decision<List<Outcome>> decision =
-                new MirrorUpdates(image, creations, Clusters.placement(1)).decide(List.of(change));
+                new MirrorUpdates(image, creations, Clusters.placement(1), Map.of()).decide(List.of(change));
         for (MetadataRecord record : decision.records()) {
             MetadataRecord stored = MetadataCodec.decode(ByteBuffer.wrap(MetadataCodec.encode(record)));
             assertThat(stored).isEqualTo(record);
@@ -48,7 +48,9 @@ class MirrorUpdatesTest {
     }
 
     private List<Integer> eras(String topic) {
-        return image.topic(topic).partitions().stream().map(PartitionImage::era).toList();
+        return image.topic(topic).partitions().stream()
+                .map(PartitionImage::firstEpochOfEra)
+                .toList();
     }
 
     @Test
@@ -97,8 +99,28 @@ class MirrorUpdatesTest {
         assertThat(change(addTopic("late"))).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(change(new MirrorChange.Delete("old"))).isEqualTo(Errors.NONE);
 
-        assertThat(image.topic("orders").mirrored()).isNull();
+        assertThat(image.topic("orders").origin()).isNull();
         assertThat(eras("orders")).containsOnly(Eras.FIRST_PROMOTED);
+    }
+
+    @Test
+    void aSettingThatIsRefusedHereDoesNotHoldBackTheOthers() {
+        createWith("orders");
+
+        Errors error = change(new MirrorChange.CopySettings(
+                image.topic("orders").id(), Map.of("retention.ms", "-1", "segment.bytes", "1")));
+
+        assertThat(error).isEqualTo(Errors.INVALID_CONFIG);
+        assertThat(image.topic("orders").configs()).isEqualTo(Map.of("retention.ms", "-1"));
+    }
+
+    @Test
+    void anUpdateKeepsWhatItDoesNotName() {
+        createWith();
+
+        change(new MirrorChange.Update("old", null, "x", 0L));
+
+        assertThat(image.mirrors()).containsValue(new MirrorImage("old", "kafka", ".*", "x", 0, false));
     }
 
     @Test
@@ -108,7 +130,7 @@ class MirrorUpdatesTest {
         change(new MirrorChange.Stop(image.topic("orders").id(), 1, "first"));
         change(new MirrorChange.Stop(image.topic("orders").id(), 1, "second"));
 
-        assertThat(image.topic("orders").mirrored().stops()).isEqualTo(Map.of(1, "first"));
+        assertThat(image.topic("orders").origin().stops()).isEqualTo(Map.of(1, "first"));
     }
 
     @Test

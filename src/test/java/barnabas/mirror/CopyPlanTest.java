@@ -62,6 +62,22 @@ class CopyPlanTest {
     }
 
     @Test
+    void aDamagedBaseOffsetIsFetchedAgain() {
+        CopyPlan.Step step = new CopyPlan(0, null, 1000).onResponse(batch(1L << 40, "a"), 0, 1);
+
+        assertThat(step).isEqualTo(new CopyPlan.Step(null, OptionalLong.of(0), null));
+    }
+
+    @Test
+    void recordsAreAlsoMissedInAPartitionThatWasEmpty() {
+        CopyPlan plan = new CopyPlan(0, null, 1000);
+        plan.onResponse(ByteBuffer.allocate(0), 0, 0);
+
+        assertThat(plan.onResponse(batch(10, "a"), 10, 11).append().missedOffsets())
+                .isEqualTo(10);
+    }
+
+    @Test
     void onlyALaterGapBelowTheSourcesStartCountsAsMissed() {
         CopyPlan plan = new CopyPlan(0, null, 1000);
 

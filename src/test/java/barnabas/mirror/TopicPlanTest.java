@@ -10,6 +10,7 @@ import barnabas.metadata.MirrorImage;
 import barnabas.metadata.MirroredTopic;
 import barnabas.metadata.NewTopic;
 import barnabas.model.BrokerId;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class TopicPlanTest {
-    private static final MirrorImage MIRROR = new MirrorImage("old", "kafka", ".*", "", false);
+    private static final MirrorImage MIRROR = new MirrorImage("old", "kafka", ".*", "", MirrorImage.NO_THROTTLE, false);
     private static final Uuid AT_SOURCE = new Uuid(6, 1);
     private static final Uuid HERE = new Uuid(8, 1);
     private static final MetadataImage EMPTY = Clusters.of(1).replay(new MetadataRecord.MirrorSet(MIRROR));
@@ -35,15 +36,24 @@ class TopicPlanTest {
     }
 
     @Test
-    void aNewTopicGetsTheValidSettingsThatDifferHere() {
+    void aNewTopicGetsTheValidSettingsThatDifferHereOrDecideOnDeletion() {
         Map<String, String> settings = Map.of(
-                "retention.ms", "-1",
-                "cleanup.policy", "delete",
-                "segment.bytes", "no number",
-                "min.insync.replicas", "2",
-                "flush.ms", "5",
-                "remote.storage.enable", "true",
-                "confluent.tier.enable", "true");
+                "retention.ms",
+                "-1",
+                "cleanup.policy",
+                "delete",
+                "compression.type",
+                "producer",
+                "segment.bytes",
+                "no number",
+                "min.insync.replicas",
+                "2",
+                "flush.ms",
+                "5",
+                "remote.storage.enable",
+                "true",
+                "confluent.tier.enable",
+                "true");
 
         TopicPlan plan = plan(EMPTY, orders(AT_SOURCE, 3, settings), Set.of());
 
@@ -52,10 +62,25 @@ class TopicPlanTest {
                         "old",
                         "kafka",
                         AT_SOURCE,
-                        new NewTopic("orders", 3, -1, Map.of(), Map.of("retention.ms", "-1"))));
-        assertThat(plan.refusedSettings())
-                .extracting(TopicPlan.RefusedSetting::key)
-                .containsExactly("segment.bytes");
+                        new NewTopic(
+                                "orders", 3, -1, Map.of(), Map.of("retention.ms", "-1", "cleanup.policy", "delete"))));
+        assertThat(plan.problems()).singleElement().satisfies(problem -> assertThat(problem.reason())
+                .contains("segment.bytes"));
+    }
+
+    @Test
+    void aCopyFollowsTheSourcesSettingsAndKeepsItsOwn() {
+        MetadataImage image = COPYING.replay(new MetadataRecord.TopicConfigChanged(
+                HERE, Map.of("compression.type", "lz4", "segment.ms", "5", "min.insync.replicas", "2")));
+        Map<String, String> settings = Map.of(
+                "compression.type", "producer", "segment.ms", "5", "retention.ms", "9", "min.insync.replicas", "1");
+        Map<String, String> changes = new HashMap<>(Map.of("retention.ms", "9"));
+        changes.put("compression.type", null);
+
+        assertThat(plan(image, orders(AT_SOURCE, 1, settings), Set.of())
+                        .settingChanges()
+                        .values())
+                .containsExactly(new MirrorChange.CopySettings(HERE, changes));
     }
 
     @Test
@@ -89,7 +114,7 @@ class TopicPlanTest {
 
         assertThat(first.stops()).isEmpty();
         assertThat(first.additions()).isEmpty();
-        assertThat(plan(COPYING, source, first.gone()).stops()).hasSize(1);
+        assertThat(plan(COPYING, source, first.gone().keySet()).stops()).hasSize(1);
     }
 
     @Test

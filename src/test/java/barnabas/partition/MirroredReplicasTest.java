@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 import barnabas.log.producer.ProducerStates;
 import barnabas.model.Eras;
 import barnabas.records.BatchHeader;
+import barnabas.records.CompactedBatch;
+import barnabas.records.ControlBatches;
 import barnabas.records.Fillers;
 import barnabas.transaction.EndRequest;
 import java.nio.ByteBuffer;
@@ -110,6 +112,22 @@ class MirroredReplicasTest extends ThreeReplicas {
 
         assertThat(leader.snapshot().logEndOffset()).isEqualTo(1);
         assertThat(leader.snapshot().lastStableOffset()).isZero();
+    }
+
+    @Test
+    void aCopyIsRefusedIfCompactionHasTakenTheMarkerOfAnOpenTransaction() {
+        copyNext(Batches.transactional(PRODUCER, 0, 0, "aborted"));
+        ByteBuffer emptied =
+                CompactedBatch.withoutRecords(ControlBatches.abortMarker(1, 0, 0, PRODUCER, (short) 0), true);
+        ByteBuffer ofNextEpoch = Batches.transactional(PRODUCER, 1, 0, "committed");
+        BatchHeader.stampOffset(ofNextEpoch, 0, 2);
+        ByteBuffer gap = Fillers.between(1, 2).get(0);
+        int epoch = end().epoch();
+
+        assertThat(copy(epoch, 1, 0, List.of(emptied))).isEqualTo(CopyTarget.Result.MAY_MISS_MARKER);
+        assertThat(copy(epoch, 1, 0, List.of(gap, ofNextEpoch))).isEqualTo(CopyTarget.Result.MAY_MISS_MARKER);
+        assertThat(copy(epoch, 1, 0, List.of(gap, ControlBatches.abortMarker(2, 0, 0, PRODUCER, (short) 1))))
+                .isEqualTo(CopyTarget.Result.COMMITTED);
     }
 
     @Test

@@ -10,23 +10,23 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a file system for its size, one call at a time, so a disk that hangs holds one thread. Thread-safe. */
-final class DiskSpace {
+public final class DiskSpace {
     /** @param sizeBytes what is used and what is usable. As in {@code df}, blocks reserved for root count as neither */
-    record Space(long sizeBytes, long freeBytes) {}
+    public record Space(long sizeBytes, long freeBytes) {}
 
     private final File folder;
     private final Executor blocking;
     private final Duration timeout;
     private @Nullable CompletableFuture<Optional<Space>> underWay;
 
-    DiskSpace(File folder, Executor blocking, Duration timeout) {
+    public DiskSpace(File folder, Executor blocking, Duration timeout) {
         this.folder = folder;
         this.blocking = blocking;
         this.timeout = timeout;
     }
 
     /** Empty if the file system fails, or does not answer in time. Then it is empty at once until the call returns. */
-    synchronized CompletionStage<Optional<Space>> read() {
+    public synchronized CompletionStage<Optional<Space>> read() {
         if (underWay != null) {
             return underWay;
         }

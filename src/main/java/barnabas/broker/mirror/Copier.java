@@ -7,20 +7,29 @@ import barnabas.client.net.ClientActor;
 import barnabas.client.net.ClientRuntime;
 import barnabas.client.net.Failure;
 import barnabas.controller.ControllerApi;
+import barnabas.events.Event;
+import barnabas.events.EventKind;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MirrorChange;
+import barnabas.metadata.MirrorImage;
 import barnabas.metadata.MirroredTopic;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
+import barnabas.mirror.CopyStatus;
+import barnabas.mirror.Throttle;
+import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.partition.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -48,25 +57,37 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
     private final ClientActor actor;
     private final SourceConnection source;
     private final FetchedBytes memory = new FetchedBytes();
+    private final Throttle throttle = new Throttle();
+    private final FullDisks fullDisks;
     private final Map<TopicPartition, PartitionCopier> partitions = new HashMap<>();
     private MetadataImage image = MetadataImage.EMPTY;
 
     /** The partitions of {@link #image} that are to be copied, and have a replica on this broker. */
     private Map<PartitionId, MirroredTopic> hosted = Map.of();
 
+    /** The brokers with replicas of those. */
+    private Set<BrokerId> replicaBrokers = Set.of();
+
+    /** Why nothing is fetched at all; null while the mirror is not paused (rule Y13). */
+    private @Nullable String pause;
+
+    private boolean hasWaitingPartitions;
     private boolean isReporting;
     private volatile boolean hasEnded;
 
-    private Copier(String mirror, WatchedSource file, MirrorParts parts, ControllerApi controller) {
+    private Copier(
+            String mirror, WatchedSource file, FullDisks fullDisks, MirrorParts parts, ControllerApi controller) {
         this.mirror = mirror;
+        this.fullDisks = fullDisks;
         this.parts = parts;
         this.controller = controller;
         this.actor = new ClientActor(ClientRuntime.of(parts.system()));
         this.source = new SourceConnection(actor, file, this);
     }
 
-    static Copier start(String mirror, WatchedSource file, MirrorParts parts, ControllerApi controller) {
-        Copier copier = new Copier(mirror, file, parts, controller);
+    static Copier start(
+            String mirror, WatchedSource file, FullDisks fullDisks, MirrorParts parts, ControllerApi controller) {
+        Copier copier = new Copier(mirror, file, fullDisks, parts, controller);
         copier.actor.start(copier);
         return copier;
     }
@@ -74,9 +95,12 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
     /** Does not complete if the copier has ended. */
     CompletableFuture<Map<PartitionId, CopyStatus>> statuses() {
         return CompletableFuture.supplyAsync(
-                () -> partitions.values().stream()
-                        .collect(Collectors.toMap(PartitionCopier::id, PartitionCopier::status)),
+                () -> partitions.values().stream().collect(Collectors.toMap(PartitionCopier::id, this::status)),
                 actor::execute);
+    }
+
+    private CopyStatus status(PartitionCopier partition) {
+        return pause == null ? partition.status() : partition.status().waitingFor(pause);
     }
 
     void stop() {
@@ -98,9 +122,44 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         }
         followMetadata();
         followLeaderships();
+        followLimits();
         partitions.values().forEach(PartitionCopier::onTick);
         reportStops();
+        reportWaiting();
         actor.after(TICK, this::onTick);
+    }
+
+    private void followLimits() {
+        boolean wasHeldBack = responseBytesMax() == 0;
+        MirrorImage settings = image.mirrors().get(mirror);
+        long bytesPerSecond = settings == null ? 0 : settings.throttle();
+        throttle.advance(bytesPerSecond, actor.nowMs());
+        pause = bytesPerSecond == 0
+                ? "the mirror is paused with --throttle 0"
+                : fullDisks.current().stream()
+                        .filter(replicaBrokers::contains)
+                        .findFirst()
+                        .map(broker -> "the disk of broker " + broker + " is fuller than barnabas.balance.disk-limit")
+                        .orElse(null);
+        if (wasHeldBack) {
+            partitions.values().forEach(PartitionCopier::onHeldBack);
+            source.resume();
+        }
+    }
+
+    /** One event stands for all partitions, which mostly wait for the same reason. */
+    private void reportWaiting() {
+        Optional<String> reason = partitions.values().stream()
+                .filter(partition -> partition.stop() == null)
+                .map(partition -> pause == null ? partition.waitsFor() : pause)
+                .filter(Objects::nonNull)
+                .findFirst();
+        if (reason.isPresent() && !hasWaitingPartitions) {
+            parts.events()
+                    .emit(Event.of(EventKind.MIRROR_WAITING, parts.clock().millis(), reason.get())
+                            .with("mirror", mirror));
+        }
+        hasWaitingPartitions = reason.isPresent();
     }
 
     private void followMetadata() {
@@ -110,14 +169,16 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         }
         image = newest;
         hosted = new HashMap<>();
+        replicaBrokers = new HashSet<>();
         for (TopicImage topic : image.topicsOf(mirror)) {
             for (PartitionImage partition : topic.partitions()) {
                 if (partition.isMirrored()
                         && topic.stopOf(partition.partition()) == null
                         && partition.replicas().contains(parts.cluster().self())) {
+                    replicaBrokers.addAll(partition.replicas());
                     hosted.put(
                             new PartitionId(topic.name(), partition.partition(), topic.id()),
-                            Objects.requireNonNull(topic.mirrored()));
+                            Objects.requireNonNull(topic.origin()));
                 }
             }
         }
@@ -189,6 +250,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         }
         byte[] bytes = response.batches().array();
         memory.hold(bytes);
+        throttle.onFetched(chunk.bytes());
         copier(partition).onResponse(response, () -> {
             memory.release(bytes);
             fetcher.release(chunk);
@@ -218,7 +280,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
 
     @Override
     public int responseBytesMax() {
-        return memory.nextResponseMax(source.sourceBrokers());
+        return pause != null ? 0 : Math.min(throttle.nextResponseMax(), memory.nextResponseMax(source.sourceBrokers()));
     }
 
     @Override

@@ -5,14 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the last comparison of a mirror's topics with its source has found.
+ * What the last comparison of a mirror with its source has found.
  *
  * @param failure why the source could not be asked; null if it could
+ * @param groups how many groups of the source have offsets in the mirrored topics
+ * @param groupProblems a sentence for each group whose offsets were not copied
  */
-public record Findings(@Nullable String failure, List<TopicProblem> problems) {
-    public static final Findings NONE = new Findings(null, List.of());
+public record Findings(@Nullable String failure, List<TopicProblem> problems, int groups, List<String> groupProblems) {
+    public static final Findings NONE = new Findings(null, List.of(), 0, List.of());
 
     static Findings failed(String reason) {
-        return new Findings(reason, List.of());
+        return new Findings(reason, List.of(), 0, List.of());
     }
 }

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param isRegistered whether this broker's image is up to date
  * @param nodeConfigs the settings of the configuration file, under Kafka's names
+ * @param diskLimit {@code barnabas.balance.disk-limit} in that file
  * @param blocking runs everything that may block
  */
 public record MirrorParts(
@@ -23,6 +24,7 @@ public record MirrorParts(
         ReplicaDirectory replicas,
         SourceFiles files,
         Map<String, String> nodeConfigs,
+        double diskLimit,
         Events events,
         InstantSource clock,
         Executor blocking) {}

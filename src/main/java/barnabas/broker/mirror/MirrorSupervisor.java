@@ -7,42 +7,26 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import barnabas.config.BrokerConfigLayers;
 import barnabas.controller.ControllerApi;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.metadata.MetadataImage;
-import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
-import barnabas.metadata.TopicImage;
-import barnabas.mirror.SourceTopics;
 import barnabas.mirror.TopicPlan;
 import barnabas.mirror.TopicProblem;
-import barnabas.mirror.TopicSelection;
-import barnabas.model.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the topics of one mirror with those of its source, while this broker is the controller (rule Y14). {@link
- * TopicPlan} decides.
- *
- * <pre>
- * waiting  --this broker is the controller, and a round is due--> asking
- * asking   --the source has answered--> changing
- * asking   --the source has failed--> waiting
- * changing --the controller has answered--> waiting
- * </pre>
+ * Copies the topics, settings and offsets of one mirror every few seconds, while this broker is the controller (rules Y14 to
+ * Y16). It has one round at a time.
  */
 final class MirrorSupervisor {
     sealed interface Command {}
@@ -51,16 +35,12 @@ final class MirrorSupervisor {
         ROUND
     }
 
-    private record Described(MetadataImage image, MirrorImage mirror, SourceTopics topics) implements Command {}
-
-    private record RoundEnded(Findings findings) implements Command {}
+    private record RoundEnded(Findings findings, Set<Uuid> gone) implements Command {}
 
     private static final Duration ROUND_EVERY = Duration.ofSeconds(5);
 
     /** Until this broker is the controller and has read the source's file. */
     private static final Duration CHECK_EVERY = Duration.ofMillis(200);
-
-    private static final Duration CONTROLLER_TIMEOUT = Duration.ofSeconds(30);
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
@@ -72,6 +52,7 @@ final class MirrorSupervisor {
     private Source.@Nullable Usable used;
     private @Nullable CompletableFuture<SourceAdmin> admin;
     private Set<Uuid> gone = Set.of();
+    private Set<TopicProblem> reported = Set.of();
 
     private MirrorSupervisor(
             ActorContext<Command> context,
@@ -105,8 +86,7 @@ final class MirrorSupervisor {
     private Behavior<Command> running() {
         return Behaviors.receive(Command.class)
                 .onMessage(Wake.class, round -> beginRound())
-                .onMessage(Described.class, this::onDescribed)
-                .onMessage(RoundEnded.class, ended -> endRound(ended.findings(), ROUND_EVERY))
+                .onMessage(RoundEnded.class, this::onRoundEnded)
                 .onSignal(PostStop.class, stopped -> closeAdmin())
                 .onSignal(PreRestart.class, crashed -> closeAdmin())
                 .build();
@@ -126,17 +106,36 @@ final class MirrorSupervisor {
         if (source instanceof Source.Unusable unusable) {
             return endRound(Findings.failed(unusable.reason()), ROUND_EVERY);
         }
-        TopicSelection selection = new TopicSelection(mirror.topics(), mirror.exclude());
-        Set<String> copied = image.topicsOf(name).stream()
-                .filter(TopicImage::isMirrored)
-                .map(TopicImage::name)
-                .collect(Collectors.toSet());
+        MirrorSync sync = new MirrorSync(parts, controller, image, mirror);
+        Set<Uuid> goneBefore = gone;
         context.pipeToSelf(
-                admin((Source.Usable) source).thenCompose(opened -> opened.describe(selection, copied)),
-                (topics, failure) -> topics == null
-                        ? new RoundEnded(Findings.failed(SourceAdmin.explain(failure)))
-                        : new Described(image, mirror, topics));
+                admin((Source.Usable) source).thenCompose(opened -> round(sync, opened, goneBefore)),
+                (ended, failure) -> ended == null
+                        ? new RoundEnded(Findings.failed(SourceAdmin.explain(failure)), Set.of())
+                        : ended);
         return Behaviors.same();
+    }
+
+    private static CompletionStage<RoundEnded> round(MirrorSync sync, SourceAdmin source, Set<Uuid> goneBefore) {
+        return sync.plan(source, goneBefore).thenCompose(plan -> sync.carryOut(plan)
+                .thenCompose(problems -> copyOffsets(sync, source, plan, problems))
+                .thenApply(findings ->
+                        new RoundEnded(findings, Set.copyOf(plan.gone().keySet()))));
+    }
+
+    /** The offsets in a topic that the source has replaced are positions in another log. */
+    private static CompletionStage<Findings> copyOffsets(
+            MirrorSync sync, SourceAdmin source, TopicPlan plan, List<TopicProblem> problems) {
+        return source.groups(plan.followed()::contains)
+                .thenCompose(groups -> new MirrorBrokers(sync.parts())
+                        .reports(sync.mirror().name())
+                        .thenCompose(reports -> sync.copyOffsets(groups, reports, false))
+                        .thenApply(errors -> {
+                            List<String> notCopied = new ArrayList<>(groups.failures());
+                            errors.forEach((group, error) -> notCopied.add(MirrorSync.explain(group, error)));
+                            return new Findings(null, problems, groups.groups().size(), notCopied);
+                        }))
+                .exceptionally(failure -> new Findings(SourceAdmin.explain(failure), problems, 0, List.of()));
     }
 
     private CompletableFuture<SourceAdmin> admin(Source.Usable source) {
@@ -156,48 +155,25 @@ final class MirrorSupervisor {
         return Behaviors.same();
     }
 
-    private Behavior<Command> onDescribed(Described described) {
-        MetadataImage image = described.image();
-        BrokerConfigLayers defaults = image.configLayers(parts.cluster().self(), parts.nodeConfigs());
-        TopicPlan plan = new TopicPlan(image, described.mirror(), defaults, described.topics(), gone);
-        gone = plan.gone();
-        List<MirrorChange> changes = new ArrayList<>(plan.additions().values());
-        changes.addAll(plan.stops());
-        if (changes.isEmpty()) {
-            return endRound(new Findings(null, plan.problems()), ROUND_EVERY);
+    private Behavior<Command> onRoundEnded(RoundEnded ended) {
+        gone = ended.gone();
+        if (ended.findings().failure() == null) {
+            reportRefusedSettings(ended.findings().problems());
         }
-        context.pipeToSelf(
-                controller.changeMirrors(changes, CONTROLLER_TIMEOUT).thenApply(outcomes -> findings(plan, outcomes)),
-                (findings, bug) -> new RoundEnded(findings == null ? Findings.failed(bug.toString()) : findings));
-        return Behaviors.same();
+        return endRound(ended.findings(), ROUND_EVERY);
     }
 
-    /** Runs on any thread. */
-    private Findings findings(TopicPlan plan, List<Outcome> outcomes) {
-        List<TopicProblem> problems = new ArrayList<>(plan.problems());
-        Set<String> added = new HashSet<>();
-        Iterator<Outcome> inOrder = outcomes.iterator();
-        for (String topic : plan.additions().keySet()) {
-            Outcome outcome = inOrder.next();
-            if (outcome.succeeded()) {
-                added.add(topic);
-            } else {
-                String reason = Objects.requireNonNullElse(
-                        outcome.message(), outcome.error().message());
-                problems.add(new TopicProblem(topic, TopicProblem.Kind.REFUSED, "this cluster refuses it: " + reason));
-            }
-        }
-        plan.refusedSettings().stream()
-                .filter(refused -> added.contains(refused.topic()))
-                .forEach(refused -> parts.events()
+    private void reportRefusedSettings(List<TopicProblem> problems) {
+        problems.stream()
+                .filter(problem -> problem.kind() == TopicProblem.Kind.SETTING && !reported.contains(problem))
+                .forEach(problem -> parts.events()
                         .emit(Event.of(
                                         EventKind.MIRROR_SETTING_REFUSED,
                                         parts.clock().millis(),
-                                        refused.reason())
-                                .at(refused.topic())
-                                .with("mirror", name)
-                                .with("key", refused.key())));
-        return new Findings(null, problems);
+                                        problem.reason())
+                                .at(problem.topic())
+                                .with("mirror", name)));
+        reported = Set.copyOf(problems);
     }
 
     private Behavior<Command> endRound(Findings findings, Duration pause) {

@@ -10,11 +10,13 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.metadata.MirroredTopic;
 import barnabas.mirror.CopyPlan;
-import barnabas.mirror.LagTrend;
+import barnabas.mirror.CopyStatus;
+import barnabas.mirror.Lag;
 import barnabas.model.Eras;
 import barnabas.model.PartitionId;
 import barnabas.partition.CopyTarget;
 import barnabas.partition.Replica;
+import barnabas.records.BatchHeader;
 import barnabas.records.CorruptBatchException;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +45,7 @@ final class PartitionCopier {
     private final MirrorParts parts;
     private final Loop loop;
     private final SourceConnection source;
-    private final LagTrend trend = new LagTrend();
+    private final Lag lag = new Lag();
 
     /** Null until the replica has said where its log ends, and again after it has refused a copy. */
     private @Nullable CopyPlan plan;
@@ -56,11 +58,16 @@ final class PartitionCopier {
 
     private long notBeforeMs = Long.MIN_VALUE;
     private long refusedOffset = NOT_OUT_OF_RANGE;
+    private long failedAtEnd = -1;
+    private int failures;
     private @Nullable String stop;
     private @Nullable String lastError;
     private long respondedMs;
-    private long sourceStart = -1;
-    private long sourceEnd = -1;
+
+    /** When a response has last continued the copy, also without records. */
+    private long copiedMs;
+
+    private long heldBackMs;
 
     PartitionCopier(PartitionId id, MirroredTopic topic, Replica replica, MirrorParts parts, SourceConnection source) {
         this.id = id;
@@ -71,7 +78,9 @@ final class PartitionCopier {
         this.parts = parts;
         this.loop = source.loop();
         this.source = source;
-        this.respondedMs = loop.nowMs();
+        this.copiedMs = loop.nowMs();
+        this.heldBackMs = copiedMs;
+        this.respondedMs = copiedMs - SILENCE_MAX_MS;
     }
 
     PartitionId id() {
@@ -103,9 +112,7 @@ final class PartitionCopier {
         } else if (nextStart != null && loop.nowMs() >= notBeforeMs && source.assign(atSource, nextStart)) {
             nextStart = null;
         }
-        if (sourceEnd >= 0) {
-            trend.add(loop.nowMs(), lag());
-        }
+        lag.onCommitted(replica.snapshot().highWatermark(), loop.nowMs());
     }
 
     private void askReplica() {
@@ -147,9 +154,11 @@ final class PartitionCopier {
         CopyPlan current = Objects.requireNonNull(plan);
         respondedMs = loop.nowMs();
         lastError = null;
-        sourceStart = response.logStart();
-        sourceEnd = response.highWatermark();
-        CopyPlan.Step step = current.onResponse(response.batches(), sourceStart, sourceEnd);
+        CopyPlan.Step step = current.onResponse(response.batches(), response.logStart(), response.highWatermark());
+        if (current.isCopying()) {
+            copiedMs = respondedMs;
+            lag.onResponse(response.sentMs(), respondedMs, response.logStart(), response.highWatermark());
+        }
         if (step.append() == null) {
             release.run();
         } else {
@@ -161,18 +170,18 @@ final class PartitionCopier {
         }
     }
 
-    private void append(CopyPlan by, CopyPlan.Append append, Runnable release) {
+    private void append(CopyPlan madeBy, CopyPlan.Append append, Runnable release) {
         CopyTarget.Copy copy = new CopyTarget.Copy(
                 epoch, append.expectedEnd(), append.batches(), append.sourceStart(), append.missedOffsets() > 0);
         replica.copyTarget()
                 .copy(copy)
                 .thenAccept(result -> loop.execute(() -> {
                     release.run();
-                    onCopied(by, append, result);
+                    onCopied(madeBy, append, result);
                 }));
     }
 
-    private void onCopied(CopyPlan by, CopyPlan.Append append, CopyTarget.Result result) {
+    private void onCopied(CopyPlan madeBy, CopyPlan.Append append, CopyTarget.Result result) {
         if (result == CopyTarget.Result.COMMITTED) {
             if (append.missedOffsets() > 0) {
                 parts.events()
@@ -183,11 +192,12 @@ final class PartitionCopier {
                                 .at(id.topic(), id.partition())
                                 .with("mirror", topic.mirror()));
             }
-        } else if (by.equals(plan) && !isClosed) {
+        } else if (madeBy.equals(plan) && !isClosed) {
             source.unassign(atSource);
             plan = null;
             if (result == CopyTarget.Result.MAY_MISS_MARKER) {
-                stopFor(missed(append) + ", and the end of an open transaction may be among them");
+                stopFor("the source has deleted offsets from " + append.expectedEnd()
+                        + " on before they were copied, and the end of an open transaction may be among them");
             }
         }
     }
@@ -202,7 +212,8 @@ final class PartitionCopier {
         if (failure.cause() instanceof LogTruncationException) {
             stopFor("a new leader of the source lacks records below offset " + failure.offset() + " that were copied");
         } else if (failure.cause() instanceof CorruptBatchException corrupt) {
-            stopFor("the source's batch at offset " + failure.offset() + " cannot be copied: " + corrupt.getMessage());
+            stopIfRepeated(
+                    "the source's batch at offset " + failure.offset() + " cannot be copied: " + corrupt.getMessage());
         } else if (failure.cause() instanceof OffsetOutOfRangeException) {
             refusedOffset = failure.offset();
             nextStart = new Start.AtTime(Locator.EARLIEST);
@@ -220,13 +231,26 @@ final class PartitionCopier {
             String loss = plan.onOutOfRange(refusedOffset, offset);
             refusedOffset = NOT_OUT_OF_RANGE;
             if (loss != null) {
-                stopFor(loss);
+                stopIfRepeated(loss);
             }
         }
     }
 
     void onDelayed(String reason) {
         lastError = reason;
+    }
+
+    /** A stop is final, so one damaged response is not enough, and neither are the answers of two different leaders. */
+    private void stopIfRepeated(String reason) {
+        long end = Objects.requireNonNull(plan).end();
+        failures = end == failedAtEnd ? failures + 1 : 1;
+        failedAtEnd = end;
+        if (failures < CopyPlan.FAILURES_MAX) {
+            fetchAgain();
+            onTick();
+        } else {
+            stopFor(reason);
+        }
     }
 
     private void stopFor(String reason) {
@@ -239,15 +263,22 @@ final class PartitionCopier {
         source.unassign(atSource);
     }
 
+    /** The copier has held back its fetches, so the source's silence says nothing. */
+    void onHeldBack() {
+        heldBackMs = loop.nowMs();
+    }
+
     CopyStatus status() {
-        return new CopyStatus(waitsFor(), sourceStart, sourceEnd, trend.offsetsPerSecond(loop.nowMs(), lag()));
+        lag.onCommitted(replica.snapshot().highWatermark(), loop.nowMs());
+        long timestamp = plan == null ? BatchHeader.NO_TIMESTAMP : plan.lastTimestamp();
+        return lag.status(
+                waitsFor(),
+                loop.nowMs(),
+                timestamp < 0 ? -1 : Math.max(0, parts.clock().millis() - timestamp));
     }
 
-    private long lag() {
-        return CopyStatus.lag(sourceStart, sourceEnd, replica.snapshot().highWatermark());
-    }
-
-    private @Nullable String waitsFor() {
+    /** Why nothing is copied now; null while something can be. */
+    @Nullable String waitsFor() {
         if (stop != null) {
             return stop;
         }
@@ -255,13 +286,17 @@ final class PartitionCopier {
             return source.failure();
         }
         boolean isCommitting = plan != null && plan.end() > replica.snapshot().highWatermark();
-        if (loop.nowMs() - respondedMs > SILENCE_MAX_MS && (lastError != null || !isCommitting)) {
-            return plan == null
-                    ? "the leader cannot append now"
-                    : "the source does not answer: " + Objects.requireNonNullElseGet(lastError, source::lastFailure);
+        boolean isSilent = lastError != null
+                ? loop.nowMs() - copiedMs > SILENCE_MAX_MS
+                : !isCommitting && loop.nowMs() - Math.max(copiedMs, heldBackMs) > SILENCE_MAX_MS;
+        if (!isSilent) {
+            return null;
         }
-        return plan != null && !plan.isCopying() && sourceEnd >= 0 && sourceEnd < plan.end()
-                ? "the source's high watermark is below the end of the copy"
-                : null;
+        if (plan == null) {
+            return "the leader cannot append now";
+        }
+        return loop.nowMs() - respondedMs <= SILENCE_MAX_MS
+                ? "the source does not return the last batch of the copy, which has to be compared"
+                : "the source does not answer: " + Objects.requireNonNullElseGet(lastError, source::lastFailure);
     }
 }

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.controller.ControllerApi;
 import barnabas.metadata.MirrorImage;
+import barnabas.mirror.CopyStatus;
 import barnabas.model.PartitionId;
 import java.time.Duration;
 import java.util.Map;
@@ -33,10 +34,12 @@ public final class RunningMirrors {
     private static final long COPIER_ANSWER_MS = 2_000;
 
     private final MirrorParts parts;
+    private final FullDisks fullDisks;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
     public RunningMirrors(MirrorParts parts) {
         this.parts = parts;
+        this.fullDisks = new FullDisks(parts);
     }
 
     /** The actor that starts and stops the mirrors. Spawn it once. */
@@ -74,13 +77,13 @@ public final class RunningMirrors {
         WatchedSource file = new WatchedSource(name, parts.files(), parts.blocking());
         AtomicReference<Findings> findings = new AtomicReference<>(Findings.NONE);
         return new Running(
-                Copier.start(name, file, parts, controller),
+                Copier.start(name, file, fullDisks, parts, controller),
                 context.spawnAnonymous(MirrorSupervisor.create(name, file, parts, controller, findings::set)),
                 findings);
     }
 
     /** The partitions that this broker copies. Never fails. */
-    public CompletionStage<Map<PartitionId, CopyStatus>> statuses(String mirror) {
+    CompletionStage<Map<PartitionId, CopyStatus>> statuses(String mirror) {
         Running found = running.get(mirror);
         return found == null
                 ? CompletableFuture.completedFuture(Map.of())
@@ -88,7 +91,7 @@ public final class RunningMirrors {
     }
 
     /** Only the controller's broker has any. */
-    public Findings findings(String mirror) {
+    Findings findings(String mirror) {
         Running found = running.get(mirror);
         return found == null
                 ? Findings.NONE

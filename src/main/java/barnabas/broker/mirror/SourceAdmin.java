@@ -1,16 +1,21 @@
 package barnabas.broker.mirror;
 
+import barnabas.metadata.TopicImage;
+import barnabas.mirror.SourceGroups;
 import barnabas.mirror.SourceTopics;
+import barnabas.model.TopicPartition;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -18,6 +23,7 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -29,7 +35,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a source for its topics, with Kafka's {@code Admin}. It changes nothing there. Thread-safe. */
+/** Asks a source for its topics, groups and ends, with Kafka's {@code Admin}. It changes nothing there. Thread-safe. */
 final class SourceAdmin implements AutoCloseable {
     private static final int TIMEOUT_MS = 10_000;
 
@@ -96,7 +102,7 @@ final class SourceAdmin implements AutoCloseable {
         if (allowed != null && !allowed.contains(AclOperation.READ)) {
             found.refusals().put(topic.name(), "the source does not allow READ on it");
         } else if (config == null) {
-            Throwable cause = cause(Objects.requireNonNull(failure));
+            Throwable cause = Stages.cause(Objects.requireNonNull(failure));
             found.refusals()
                     .put(
                             topic.name(),
@@ -119,7 +125,7 @@ final class SourceAdmin implements AutoCloseable {
     }
 
     private static SourceTopics addRefusal(String topic, Throwable failure, SourceTopics found) {
-        Throwable cause = cause(failure);
+        Throwable cause = Stages.cause(failure);
         if (!(cause instanceof UnknownTopicOrPartitionException)) {
             found.refusals()
                     .put(
@@ -131,19 +137,48 @@ final class SourceAdmin implements AutoCloseable {
         return found;
     }
 
+    /** The groups with offsets in these topics. */
+    CompletionStage<SourceGroups> groups(Predicate<String> topics) {
+        return new GroupsQuery(admin, topics, false).run(false);
+    }
+
+    /** The same, with all that a promotion has to know. */
+    CompletionStage<SourceGroups> groupsInDetail(Predicate<String> topics) {
+        return new GroupsQuery(admin, topics, true).run(true);
+    }
+
+    /** The high watermarks of the partitions that these copies have. */
+    CompletionStage<Map<TopicPartition, Long>> ends(Collection<TopicImage> topics) {
+        Map<org.apache.kafka.common.TopicPartition, OffsetSpec> asked = new HashMap<>();
+        topics.forEach(topic -> topic.partitions()
+                .forEach(each -> asked.put(
+                        new org.apache.kafka.common.TopicPartition(topic.name(), each.partition()),
+                        OffsetSpec.latest())));
+        return admin.listOffsets(asked).all().toCompletionStage().thenApply(ends -> ends.entrySet().stream()
+                .collect(Collectors.toMap(
+                        end -> new TopicPartition(
+                                end.getKey().topic(), end.getKey().partition()),
+                        end -> end.getValue().offset())));
+    }
+
+    /** Runs {@code work} with a client of its own. Never blocks. */
+    static <T> CompletionStage<T> use(
+            Source.Usable source, Executor blocking, Function<SourceAdmin, CompletionStage<T>> work) {
+        return CompletableFuture.supplyAsync(() -> new SourceAdmin(source), blocking)
+                .thenCompose(admin -> CompletableFuture.completedFuture(admin)
+                        .thenCompose(work)
+                        .whenCompleteAsync((result, failure) -> admin.close(), blocking));
+    }
+
     /** Why a stage of this class or its constructor has failed. */
     static String explain(Throwable failure) {
-        Throwable cause = cause(failure);
+        Throwable cause = Stages.cause(failure);
         if (cause instanceof TimeoutException) {
             return "the source does not answer within " + TIMEOUT_MS / 1000 + " s";
         }
         // Kafka wraps the reason why it cannot create its client.
         boolean isWrapper = cause.getClass().equals(KafkaException.class) && cause.getCause() != null;
-        return "the source cannot be asked for its topics: " + (isWrapper ? cause.getCause() : cause).getMessage();
-    }
-
-    private static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return "the source cannot be asked: " + (isWrapper ? cause.getCause() : cause).getMessage();
     }
 
     /** Blocks. */

@@ -1,6 +1,7 @@
 package barnabas.broker.mirror;
 
 import barnabas.client.net.ClientRuntime;
+import barnabas.mirror.SourceGroups;
 import barnabas.mirror.SourceTopics;
 import barnabas.mirror.TopicSelection;
 import java.util.Set;
@@ -37,11 +38,23 @@ public record SourceCheck(MirrorParts parts) {
     }
 
     private CompletionStage<SourceTopics> describe(Source.Usable source, TopicSelection selection) {
-        return CompletableFuture.supplyAsync(() -> new SourceAdmin(source), parts.blocking())
-                .thenCompose(admin -> admin.describe(selection, Set.of())
-                        .whenCompleteAsync((topics, failure) -> admin.close(), parts.blocking()))
+        return SourceAdmin.use(source, parts.blocking(), admin -> admin.describe(selection, Set.of())
+                        .thenCombine(admin.groupsInDetail(selection), SourceCheck::withPermittedGroups))
                 .exceptionally(failure -> {
-                    throw new UnusableSourceException(SourceAdmin.explain(failure));
+                    throw Stages.cause(failure) instanceof UnusableSourceException unusable
+                            ? unusable
+                            : new UnusableSourceException(SourceAdmin.explain(failure));
                 });
+    }
+
+    /** A mirror that sees some groups may be meant to see only those. A promotion then says so. */
+    private static SourceTopics withPermittedGroups(SourceTopics topics, SourceGroups groups) {
+        if (topics.refusals().isEmpty()
+                && groups.mayHideGroups()
+                && groups.groups().isEmpty()) {
+            throw new UnusableSourceException(
+                    "it does not allow DESCRIBE on groups, so their offsets cannot be copied");
+        }
+        return topics;
     }
 }

@@ -56,7 +56,7 @@ final class SourceProbe implements ClientActor.Client, Brokers.Listener, Call.Re
 
     @Override
     public void onFailure(RequestFailure failure) {
-        end("it names a broker that cannot be used: " + failure.getMessage());
+        end("a fetch from a broker that it advertises has failed: " + failure.getMessage());
     }
 
     @Override

@@ -115,7 +115,16 @@ public class ManagementAddress {
     }
 
     public Answer post(String path, String json) throws InterruptedException {
-        return ask(request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)));
+        return sendJson("POST", path, json);
+    }
+
+    public Answer patch(String path, String json) throws InterruptedException {
+        return sendJson("PATCH", path, json);
+    }
+
+    private Answer sendJson(String method, String path, String json) throws InterruptedException {
+        return ask(
+                request(path).header("Content-Type", "application/json").method(method, BodyPublishers.ofString(json)));
     }
 
     public Answer delete(String path) throws InterruptedException {

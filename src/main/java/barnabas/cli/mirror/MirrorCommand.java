@@ -21,6 +21,7 @@ public final class MirrorCommand extends CommandFamily {
                         new MirrorCreateCommand(terminal),
                         new MirrorListCommand(terminal),
                         new MirrorDescribeCommand(terminal),
+                        new MirrorSetCommand(terminal),
                         new MirrorPromoteCommand(terminal),
                         new MirrorDeleteCommand(terminal));
     }

@@ -1,5 +1,6 @@
 package barnabas.cli.mirror;
 
+import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.Format;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.ManagementOptions;
@@ -8,9 +9,9 @@ import barnabas.cli.common.Terminal;
 import barnabas.management.mirrors.MirrorViews.CreatedMirror;
 import java.io.IOException;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code barnabas mirror create}. */
@@ -24,21 +25,14 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  barnabas mirror create old --topics '.*'",
-            "  barnabas mirror create old --topics 'orders-.*' --exclude '.*-test'"
+            "  barnabas mirror create old --topics 'orders-.*' --exclude '.*-test' --throttle 50MB"
         })
 final class MirrorCreateCommand extends Subcommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The mirror's name")
     private String name = "";
 
-    @Option(
-            names = "--topics",
-            paramLabel = "REGEX",
-            required = true,
-            description = "The topics to copy. It must match the whole name")
-    private String topics = "";
-
-    @Option(names = "--exclude", paramLabel = "REGEX", description = "Topics among them to leave out")
-    private String exclude = "";
+    @Mixin
+    private final MirrorOptions options = new MirrorOptions();
 
     @Mixin
     private final FormatOption format = new FormatOption();
@@ -52,8 +46,13 @@ final class MirrorCreateCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        String request = Format.json(Map.of("name", name, "topics", topics, "exclude", exclude));
-        CreatedMirror created = management.post(MirrorCommand.MIRRORS, request).as(CreatedMirror.class);
+        Map<String, @Nullable Object> fields = options.fields();
+        if (!fields.containsKey("topics")) {
+            throw CommandFailure.usage("Name the topics to copy with --topics, such as --topics '.*' for all.");
+        }
+        fields.put("name", name);
+        CreatedMirror created =
+                management.post(MirrorCommand.MIRRORS, Format.json(fields)).as(CreatedMirror.class);
         terminal.print(format.of(created, () -> text(created)));
         return 0;
     }

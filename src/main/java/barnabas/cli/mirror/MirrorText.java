@@ -1,6 +1,7 @@
 package barnabas.cli.mirror;
 
 import barnabas.cli.common.Durations;
+import barnabas.cli.common.Sizes;
 import barnabas.cli.common.Table;
 import barnabas.events.Printable;
 import barnabas.management.mirrors.MirrorViews;
@@ -8,9 +9,9 @@ import barnabas.management.mirrors.MirrorViews.CopyProgress;
 import barnabas.management.mirrors.MirrorViews.Mirror;
 import barnabas.management.mirrors.MirrorViews.MirrorPartition;
 import barnabas.management.mirrors.MirrorViews.MirrorSummary;
-import barnabas.management.mirrors.MirrorViews.Promotion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,26 +22,37 @@ final class MirrorText {
     private MirrorText() {}
 
     static String of(Mirror described) {
-        MirrorSummary mirror = described.mirror();
-        List<String> lines = new ArrayList<>();
-        lines.add("The mirror " + mirror.name() + (mirror.promoted() ? " has copied" : " copies") + " the topics '"
-                + mirror.topics() + "'"
-                + (mirror.exclude().isEmpty() ? "" : " except '" + mirror.exclude() + "'")
-                + " of the cluster " + mirror.sourceClusterId() + ".");
+        List<String> lines = new ArrayList<>(List.of(headline(described.mirror())));
         if (described.partitions().stream().anyMatch(partition -> partition.lag() != null)) {
             lines.add(progress(described));
         }
         if (described.sourceFailure() != null) {
-            lines.add("It finds no new topics or partitions now: " + described.sourceFailure());
+            lines.add("It copies no topics, settings or offsets now: " + described.sourceFailure());
         }
         described
                 .problems()
                 .forEach(problem -> lines.add(problem.topic() + " (" + problem.kind() + "): " + problem.reason()));
+        if (described.groups() > 0) {
+            lines.add("Groups with offsets in these topics: " + described.groups() + ".");
+        }
+        described.groupProblems().forEach(problem -> lines.add("  " + problem));
         if (!described.silentBrokers().isEmpty()) {
             lines.add("These brokers did not answer: " + described.silentBrokers() + ".");
         }
         return lines.stream().map(Printable::of).collect(Collectors.joining("\n", "", "\n\n"))
                 + table(described.partitions());
+    }
+
+    static String headline(MirrorSummary mirror) {
+        Long throttle = mirror.throttle();
+        return "The mirror " + mirror.name() + (mirror.promoted() ? " has copied" : " copies") + " the topics '"
+                + mirror.topics() + "'" + (mirror.exclude().isEmpty() ? "" : " except '" + mirror.exclude() + "'")
+                + " of the cluster " + mirror.sourceClusterId() + "."
+                + (throttle == null
+                        ? ""
+                        : throttle == 0
+                                ? " It is paused."
+                                : " Each broker fetches up to " + Sizes.rounded(throttle) + " per second.");
     }
 
     private static String progress(Mirror mirror) {
@@ -62,14 +74,8 @@ final class MirrorText {
                 + caveat;
     }
 
-    static String of(Promotion promotion) {
-        return table(promotion.partitions())
-                + "\nThis was the last known state. Records that were not copied stay at the source.\n"
-                + "Open transactions are aborted. One that was just being committed can be committed in one partition, and aborted in another.\n";
-    }
-
-    private static String table(List<MirrorPartition> partitions) {
-        Table table = new Table("TOPIC", "PARTITION", "STATE", "END", "SOURCE-END", "LAG", "REASON");
+    static String table(List<MirrorPartition> partitions) {
+        Table table = new Table("TOPIC", "PARTITION", "STATE", "END", "SOURCE-END", "LAG", "LAG-SECONDS", "REASON");
         partitions.forEach(each -> table.row(
                 each.topic(),
                 each.partition(),
@@ -77,6 +83,7 @@ final class MirrorText {
                 orDash(each.end()),
                 orDash(each.sourceEnd()),
                 orDash(each.lag()),
+                each.lagSeconds() == null ? "-" : String.format(Locale.ROOT, "%.1f", each.lagSeconds()),
                 Objects.requireNonNullElse(each.reason(), "")));
         return table.toString();
     }

@@ -27,17 +27,23 @@ final class FetchCall {
     private static final int NO_SESSION_EPOCH = -1;
 
     /** A partition in the request, and the ticket by which {@link PartitionFetch} recognizes the response. */
-    record Part(PartitionFetch fetch, int ticket, long offset, int leaderEpoch, int bytes) {}
+    record Part(PartitionFetch fetch, int ticket, long offset, int leaderEpoch, int bytes, long sentMs) {}
 
     private final Map<TopicPartition, Part> parts = new LinkedHashMap<>();
     private final Map<String, Uuid> ids = new HashMap<>();
     private final Map<Uuid, String> names = new HashMap<>();
 
+    private final long sentMs;
+
+    FetchCall(long sentMs) {
+        this.sentMs = sentMs;
+    }
+
     /** @param requiredId null for the id that the metadata have */
     void add(PartitionFetch fetch, Metadata metadata, @Nullable Uuid requiredId, int bytes) {
         TopicPartition partition = fetch.partition();
         int epoch = metadata.leader(partition).epoch();
-        parts.put(partition, new Part(fetch, fetch.beginRequest(), fetch.offset(), epoch, bytes));
+        parts.put(partition, new Part(fetch, fetch.beginRequest(), fetch.offset(), epoch, bytes, sentMs));
         Metadata.Topic topic = metadata.topic(partition.topic());
         Uuid id = Objects.requireNonNullElse(requiredId, topic == null ? Uuid.ZERO_UUID : topic.id());
         ids.put(partition.topic(), id);

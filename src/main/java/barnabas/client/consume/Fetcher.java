@@ -72,8 +72,9 @@ public final class Fetcher {
      * What a broker has returned for one partition.
      *
      * @param batches those of the chunk, unread. The last one can be incomplete
+     * @param sentMs when the request was sent, by {@link Loop#nowMs}
      */
-    public record Response(ByteBuffer batches, long logStart, long highWatermark) {}
+    public record Response(ByteBuffer batches, long logStart, long highWatermark, long sentMs) {}
 
     /** The first version of Fetch that names topics by their ids (KIP-516). */
     public static final int TOPIC_IDS_SINCE = 13;
@@ -246,7 +247,7 @@ public final class Fetcher {
     }
 
     private void send(ChannelKey key, int maxWaitMs, List<PartitionFetch> ready, int buffer, long now) {
-        FetchCall call = new FetchCall();
+        FetchCall call = new FetchCall(now);
         for (PartitionFetch fetch : ready) {
             int bytes = Math.min(options.partitionBytesMax(), fetch.bytesToRequest(buffer, now));
             call.add(fetch, brokers.metadata(), listener.requiredTopicId(fetch.partition()), bytes);
@@ -331,7 +332,8 @@ public final class Fetcher {
         } else if (key.lane() == Lane.QUICK) {
             fetch.pauseUntil(loop.nowMs() + QUICK_PAUSE_MS);
         }
-        listener.onResponse(fetch.partition(), new Response(bytes, result.logStartOffset(), result.highWatermark()));
+        listener.onResponse(
+                fetch.partition(), new Response(bytes, result.logStartOffset(), result.highWatermark(), part.sentMs()));
     }
 
     private void addChunk(FetchCall.Part part, PartitionData result, ByteBuffer bytes, BatchHeader last) {

@@ -172,9 +172,9 @@ final class PartitionFetch {
         return chunks.poll();
     }
 
-    /** A chunk that was taken needs no room any more. */
+    /** A chunk that was taken needs no room any more. It can be from an earlier assignment of the partition. */
     void release(int bytes) {
-        heldBytes -= bytes;
+        heldBytes = Math.max(0, heldBytes - bytes);
     }
 
     /** The broker to fetch from: the leader, unless it has named a replica nearby. */

@@ -9,6 +9,7 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
 import barnabas.group.Caller;
+import barnabas.group.CopiedOffsets;
 import barnabas.group.GroupInput;
 import barnabas.group.GroupRecord;
 import barnabas.group.GroupRequest;
@@ -75,7 +76,7 @@ public final class ActiveGroups implements StateMachine<GroupInput, Object, Writ
                 parts.settings(),
                 new GroupTimes(parts.settings(), parts.image()),
                 () -> UUID.randomUUID().toString(),
-                () -> UUID.randomUUID().getLeastSignificantBits(),
+                ActiveGroups::newToken,
                 new ImageTopics.Latest(parts.image())::get);
         this.image = parts.image();
         this.events = parts.events();
@@ -83,6 +84,11 @@ public final class ActiveGroups implements StateMachine<GroupInput, Object, Writ
         this.transactions = new OffsetTransactions(parts.transactions(), lead.work());
         this.queue = new AppendQueue(this::appendMarker);
         this.runtime = new CoordinatorRuntime<>("groups", this, queue, lead);
+    }
+
+    /** The variant of a UUID sets the highest bit, so this is never {@link CopiedOffsets#TOKEN}. */
+    private static long newToken() {
+        return UUID.randomUUID().getLeastSignificantBits();
     }
 
     @Override
@@ -144,7 +150,9 @@ public final class ActiveGroups implements StateMachine<GroupInput, Object, Writ
 
     @Override
     public void responding(GroupInput input, Origin origin, Object response) {
-        if (input instanceof GroupRequest request && response instanceof Message message) {
+        if (input instanceof GroupRequest request
+                && !(request instanceof GroupRequest.CopyOffsets)
+                && response instanceof Message message) {
             refusals.report(request, origin, message, runtime.nowMs());
         }
     }

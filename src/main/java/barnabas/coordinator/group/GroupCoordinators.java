@@ -22,13 +22,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the group coordinators on this broker, and sends requests to them. Thread-safe. */
 public final class GroupCoordinators {
-    private static final Origin SHARE_LEADER = new Origin((short) 0, "", "");
+    private static final Origin NO_CLIENT = new Origin((short) 0, "", "");
 
     /** Makes all leaders forget share partitions (rule Q8). The stage completes within a second, and never fails. */
     public interface ShareDrops {
@@ -108,7 +109,7 @@ public final class GroupCoordinators {
      */
     public CompletionStage<OpenedShare> openShare(
             PartitionId offsetsPartition, String group, TopicIdPartition partition, long initialOffset) {
-        return send(offsetsPartition, new ShareStateRequest.Open(group, partition, initialOffset), SHARE_LEADER)
+        return send(offsetsPartition, new ShareStateRequest.Open(group, partition, initialOffset), NO_CLIENT)
                 .thenApply(OpenedShare.class::cast);
     }
 
@@ -119,8 +120,14 @@ public final class GroupCoordinators {
      */
     public CompletionStage<Errors> saveShare(
             PartitionId offsetsPartition, String group, TopicIdPartition partition, ShareState state) {
-        return send(offsetsPartition, new ShareStateRequest.Save(group, partition, state), SHARE_LEADER)
+        return send(offsetsPartition, new ShareStateRequest.Save(group, partition, state), NO_CLIENT)
                 .thenApply(Errors.class::cast);
+    }
+
+    /** Stores offsets of a mirror's source. {@link GroupRequest.CopyOffsets} names the errors. */
+    public CompletionStage<Errors> copyOffsets(PartitionId offsetsPartition, GroupRequest.CopyOffsets request) {
+        return send(offsetsPartition, request, NO_CLIENT)
+                .thenApply(response -> Errors.forCode(((OffsetDeleteResponseData) response).errorCode()));
     }
 
     /**

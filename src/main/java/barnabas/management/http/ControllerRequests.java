@@ -21,11 +21,16 @@ public record ControllerRequests(Supplier<@Nullable ControllerApi> controller) {
 
     /** Sends a request with one item for the visitor of {@code visit}, and returns its result. */
     public <T> CompletionStage<T> ask(HttpRequest visit, Function<ControllerApi, CompletionStage<List<T>>> request) {
+        return request.apply(onBehalfOf(visit)).thenApply(results -> results.get(0));
+    }
+
+    /** The way to the controller, for the changes that the visitor of {@code visit} asks for. */
+    public ControllerApi onBehalfOf(HttpRequest visit) {
         ControllerApi api = controller.get();
         if (api == null) {
             throw new Refusal(StatusCodes.SERVICE_UNAVAILABLE, "This broker is still starting. Try again.");
         }
-        return request.apply(api.onBehalfOf(Visitor.requester(visit))).thenApply(results -> results.get(0));
+        return api.onBehalfOf(Visitor.requester(visit));
     }
 
     /** Throws a {@link Refusal} unless the change was made. */

@@ -67,6 +67,10 @@ public final class Endpoint {
         return new Endpoint(path(matcher, (a, b) -> on(HttpMethods.POST, route.apply(a, b))));
     }
 
+    public static <A> Endpoint patch(PathMatcher1<A> matcher, Function<A, Guarded> route) {
+        return new Endpoint(path(matcher, a -> on(HttpMethods.PATCH, route.apply(a))));
+    }
+
     public static <A> Endpoint delete(PathMatcher1<A> matcher, Function<A, Guarded> route) {
         return new Endpoint(path(matcher, a -> on(HttpMethods.DELETE, route.apply(a))));
     }

@@ -63,7 +63,7 @@ public final class Json {
     }
 
     /** Adds a field to a response that this class has created. */
-    static HttpResponse with(HttpResponse response, String field, Object value) {
+    public static HttpResponse with(HttpResponse response, String field, Object value) {
         try {
             byte[] body = ((HttpEntity.Strict) response.entity()).getData().toArrayUnsafe();
             return response(

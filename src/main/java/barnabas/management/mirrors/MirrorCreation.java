@@ -2,7 +2,7 @@ package barnabas.management.mirrors;
 
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
-import barnabas.broker.BrokerService;
+import barnabas.broker.mirror.MirrorBrokers;
 import barnabas.broker.mirror.MirrorParts;
 import barnabas.broker.mirror.SourceCheck;
 import barnabas.management.http.ControllerRequests;
@@ -16,62 +16,52 @@ import barnabas.mirror.SourceTopics;
 import barnabas.mirror.TopicSelection;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates a mirror, after it has found that each broker has the source's file and that the source answers (rule Y22). */
-record MirrorCreation(
-        MirrorParts parts, BrokerService<MirrorResponder.Command> brokers, ControllerRequests controller) {
-    static final Set<String> FIELDS = Set.of("name", "topics", "exclude");
+record MirrorCreation(MirrorParts parts, ControllerRequests controller) {
+    static final Set<String> FIELDS =
+            Stream.concat(Stream.of("name"), MirrorFields.NAMES.stream()).collect(Collectors.toUnmodifiableSet());
 
     CompletionStage<HttpResponse> create(HttpRequest request, JsonNode body) {
-        String name = text(body, "name");
-        String topics = text(body, "topics");
-        String exclude = body.hasNonNull("exclude") ? text(body, "exclude") : "";
+        String name = MirrorFields.text(body, "name");
+        MirrorFields fields = MirrorFields.parse(body);
+        String topics = fields.topics();
+        if (name == null || topics == null) {
+            throw Refusal.badRequest(
+                    "The body needs a name and topics, for example {\"name\":\"old\",\"topics\":\"orders|payments\"}.");
+        }
         ControllerRequests.requireDone(MirrorImage.validateName(name), "name");
-        TopicSelection selection = selection(topics, exclude);
         return requireFiles(name)
-                .thenCompose(present -> checkSource(name, selection))
+                .thenCompose(present -> checkSource(name, fields.selection()))
                 .thenCompose(source -> {
                     // BEFORE the mirror creates its topics.
                     CreatedMirror created = preview(name, source);
-                    MirrorImage mirror = new MirrorImage(name, source.clusterId(), topics, exclude, false);
+                    MirrorImage mirror = new MirrorImage(
+                            name,
+                            source.clusterId(),
+                            topics,
+                            Objects.requireNonNullElse(fields.exclude(), ""),
+                            Objects.requireNonNullElse(fields.throttle(), MirrorImage.NO_THROTTLE),
+                            false);
                     return MirrorsApi.change(controller, request, new MirrorChange.Create(mirror))
                             .thenApply(done -> Json.ok(created));
                 });
     }
 
-    private static String text(JsonNode body, String field) {
-        if (!body.path(field).isTextual()) {
-            throw Refusal.badField(
-                    field,
-                    "'" + field + "' must be a text, for example {\"name\":\"old\",\"topics\":\"orders|payments\"}.");
-        }
-        return body.path(field).asText();
-    }
-
-    private static TopicSelection selection(String topics, String exclude) {
-        if (topics.isEmpty()) {
-            throw Refusal.badField("topics", "'topics' is empty. Write '.*' for all topics.");
-        }
-        try {
-            return new TopicSelection(topics, exclude);
-        } catch (IllegalArgumentException invalid) {
-            throw Refusal.badRequest(String.valueOf(invalid.getMessage()));
-        }
-    }
-
-    /** A broker that is down may lack the file. Its partitions then say so when it leads them. */
     private CompletionStage<?> requireFiles(String name) {
-        return brokers.<MirrorResponder.FileReport>askAll(
-                        parts.cluster().registered(), replyTo -> new MirrorResponder.CheckFile(name, replyTo))
-                .thenAccept(answers -> answers.received().forEach((broker, report) -> {
-                    if (report.fault() != null) {
-                        throw Refusal.badRequest("Each broker needs the source's file, with bootstrap.servers and the"
-                                + " settings for TLS and SASL. On broker " + broker + ", " + report.fault() + ".");
-                    }
+        return new MirrorBrokers(parts)
+                .fileFault(name)
+                .thenAccept(found -> found.ifPresent(fault -> {
+                    throw Refusal.badRequest(
+                            "Each broker needs the source's file, with bootstrap.servers and the settings for TLS and SASL. "
+                                    + fault + ".");
                 }));
     }
 

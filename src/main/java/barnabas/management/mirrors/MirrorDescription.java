@@ -1,9 +1,7 @@
 package barnabas.management.mirrors;
 
-import barnabas.broker.Answers;
-import barnabas.broker.mirror.CopyStatus;
 import barnabas.broker.mirror.Findings;
-import barnabas.management.mirrors.MirrorResponder.LedPartition;
+import barnabas.broker.mirror.MirrorReports;
 import barnabas.management.mirrors.MirrorViews.CopyProgress;
 import barnabas.management.mirrors.MirrorViews.Mirror;
 import barnabas.management.mirrors.MirrorViews.MirrorPartition;
@@ -12,42 +10,34 @@ import barnabas.management.mirrors.MirrorViews.MirrorSummary;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MirrorImage;
 import barnabas.metadata.TopicImage;
+import barnabas.mirror.CopyStatus;
+import barnabas.mirror.PartitionReport;
 import barnabas.mirror.TopicProblem;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Combines the metadata of a mirror with what the brokers have reported. */
 final class MirrorDescription {
     private final MetadataImage image;
     private final MirrorImage mirror;
-    private final Answers<MirrorResponder.Report> reports;
-    private final Map<TopicPartition, LedPartition> led = new HashMap<>();
+    private final MirrorReports reports;
     private long copiedOffsets;
     private long lag;
     private double offsetsPerSecond;
 
-    private MirrorDescription(MetadataImage image, MirrorImage mirror, Answers<MirrorResponder.Report> reports) {
+    private MirrorDescription(MetadataImage image, MirrorImage mirror, MirrorReports reports) {
         this.image = image;
         this.mirror = mirror;
         this.reports = reports;
-        // Around an election, two brokers can report the same partition.
-        reports.received().values().forEach(report -> report.partitions()
-                .forEach(each -> led.merge(
-                        new TopicPartition(each.topic(), each.partition()),
-                        each,
-                        BinaryOperator.maxBy(Comparator.comparingInt(LedPartition::leaderEpoch)))));
     }
 
-    static Mirror of(MetadataImage image, MirrorImage mirror, Answers<MirrorResponder.Report> reports) {
+    static Mirror of(MetadataImage image, MirrorImage mirror, MirrorReports reports) {
         return new MirrorDescription(image, mirror, reports).describe();
     }
 
@@ -59,12 +49,13 @@ final class MirrorDescription {
                 mirror.sourceClusterId(),
                 mirror.topics(),
                 mirror.exclude(),
+                mirror.throttle() == MirrorImage.NO_THROTTLE ? null : (Long) mirror.throttle(),
                 mirror.promoted(),
                 mirrored.size(),
                 all.size() - mirrored.size(),
                 mirrored.stream()
                         .mapToInt(topic ->
-                                Objects.requireNonNull(topic.mirrored()).stops().size())
+                                Objects.requireNonNull(topic.origin()).stops().size())
                         .sum());
     }
 
@@ -75,11 +66,7 @@ final class MirrorDescription {
                 partitions.add(describe(topic, partition));
             }
         }
-        Findings findings = reports.received().values().stream()
-                .map(MirrorResponder.Report::findings)
-                .filter(found -> !found.equals(Findings.NONE))
-                .findFirst()
-                .orElse(Findings.NONE);
+        Findings findings = reports.findings();
         return new Mirror(
                 summary(image, mirror),
                 new CopyProgress(copiedOffsets, lag, secondsLeft()),
@@ -89,6 +76,8 @@ final class MirrorDescription {
                         .map(problem -> new MirrorProblem(
                                 problem.topic(), problem.kind().name().toLowerCase(Locale.ROOT), problem.reason()))
                         .toList(),
+                findings.groups(),
+                findings.groupProblems(),
                 partitions,
                 BrokerId.numbers(reports.silent()));
     }
@@ -101,35 +90,44 @@ final class MirrorDescription {
     }
 
     private MirrorPartition describe(TopicImage topic, int partition) {
-        LedPartition report = led.get(new TopicPartition(topic.name(), partition));
+        PartitionReport report = reports.partitions().get(new TopicPartition(topic.name(), partition));
         Long end = report == null ? null : (Long) report.end();
         String stop = topic.stopOf(partition);
         if (topic.isMirrored() && stop != null) {
-            return new MirrorPartition(topic.name(), partition, MirrorViews.STOPPED, stop, end, null, null);
+            return new MirrorPartition(topic.name(), partition, MirrorViews.STOPPED, stop, end, null, null, null);
         }
         if (report == null) {
             String state = topic.isMirrored() ? MirrorViews.WAITING : MirrorViews.PROMOTING;
-            return new MirrorPartition(topic.name(), partition, state, "no leader has answered", null, null, null);
+            return new MirrorPartition(
+                    topic.name(), partition, state, "no leader has answered", null, null, null, null);
         }
         if (!topic.isMirrored()) {
             String state = report.isPromoted() ? MirrorViews.PROMOTED : MirrorViews.PROMOTING;
-            return new MirrorPartition(topic.name(), partition, state, null, end, null, null);
+            return new MirrorPartition(topic.name(), partition, state, null, end, null, null, null);
         }
         return describeCopy(report);
     }
 
-    private MirrorPartition describeCopy(LedPartition report) {
+    private MirrorPartition describeCopy(PartitionReport report) {
         CopyStatus copy = report.copy();
         String state = copy.waitsFor() == null ? MirrorViews.COPYING : MirrorViews.WAITING;
+        Double seconds = copy.lagMs() < 0 ? null : (Double) (copy.lagMs() / 1000.0);
         if (copy.sourceEnd() < 0) {
             return new MirrorPartition(
-                    report.topic(), report.partition(), state, copy.waitsFor(), report.end(), null, null);
+                    report.topic(), report.partition(), state, copy.waitsFor(), report.end(), null, null, seconds);
         }
         long behind = copy.lagAt(report.end());
         copiedOffsets += Math.max(0, report.end() - copy.sourceStart());
         lag += behind;
         offsetsPerSecond += behind == 0 ? 0 : copy.offsetsPerSecond();
         return new MirrorPartition(
-                report.topic(), report.partition(), state, copy.waitsFor(), report.end(), copy.sourceEnd(), behind);
+                report.topic(),
+                report.partition(),
+                state,
+                copy.waitsFor(),
+                report.end(),
+                copy.sourceEnd(),
+                behind,
+                seconds);
     }
 }

@@ -15,19 +15,24 @@ public final class MirrorViews {
 
     public record Mirrors(List<MirrorSummary> mirrors) {}
 
-    /** @param promoted whether all topics were promoted at once, so that no new ones are copied */
+    /**
+     * @param throttle bytes per second on each broker; null for no limit
+     * @param promoted whether all topics were promoted at once, so that no new ones are copied
+     */
     public record MirrorSummary(
             String name,
             String sourceClusterId,
             String topics,
             String exclude,
+            @Nullable Long throttle,
             boolean promoted,
             int mirroredTopics,
             int promotedTopics,
             int stoppedPartitions) {}
 
     /**
-     * @param sourceFailure why the source cannot be asked for new topics; null if it can
+     * @param sourceFailure why the source cannot be asked for topics and groups; null if it can
+     * @param groups how many of its groups have offsets in the mirrored topics
      * @param silentBrokers those that did not answer
      */
     public record Mirror(
@@ -35,6 +40,8 @@ public final class MirrorViews {
             CopyProgress progress,
             @Nullable String sourceFailure,
             List<MirrorProblem> problems,
+            int groups,
+            List<String> groupProblems,
             List<MirrorPartition> partitions,
             List<Integer> silentBrokers) {}
 
@@ -45,12 +52,13 @@ public final class MirrorViews {
      */
     public record CopyProgress(long copiedOffsets, long lag, @Nullable Long secondsLeft) {}
 
-    /** @param kind {@code conflict}, {@code refused} or {@code warning} */
+    /** @param kind {@code conflict}, {@code refused}, {@code setting} or {@code warning} */
     public record MirrorProblem(String topic, String kind, String reason) {}
 
     /**
      * @param end the high watermark here; null if no leader has answered
      * @param sourceEnd the source's high watermark in its last response; null if the leader has none
+     * @param lagSeconds a forced promotion would lose what the source has got in this time (rule Y24)
      */
     public record MirrorPartition(
             String topic,
@@ -59,13 +67,24 @@ public final class MirrorViews {
             @Nullable String reason,
             @Nullable Long end,
             @Nullable Long sourceEnd,
-            @Nullable Long lag) {}
+            @Nullable Long lag,
+            @Nullable Double lagSeconds) {}
 
     /** @param conflicts the selected topics that are not copied, because their names exist here */
     public record CreatedMirror(String name, String sourceClusterId, List<String> topics, List<String> conflicts) {}
 
-    /** @param partitions those whose promotion has begun, as they were just before */
-    public record Promotion(String name, List<MirrorPartition> partitions) {}
+    /**
+     * @param partitions as they were just before
+     * @param waitsFor why nothing was promoted, or would be
+     * @param notCopied settings and offsets that are missing here, and that a promotion does not wait for
+     * @param failures what was found after the promotion, such as records that the source has got meanwhile
+     */
+    public record Promotion(
+            String name,
+            List<MirrorPartition> partitions,
+            List<String> waitsFor,
+            List<String> notCopied,
+            List<String> failures) {}
 
     public record DeletedMirror(String name) {}
 }

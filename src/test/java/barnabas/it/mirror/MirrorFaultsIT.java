@@ -59,7 +59,7 @@ class MirrorFaultsIT {
         source.createTopic(busy, 3, Map.of());
         source.createTopic(idle, 3, Map.of());
         Sources.write(source, idle, 10, Map.of());
-        cluster = Cluster.proxied("log.retention-check-interval = 500ms", "tiering.store = \"" + store.toUri() + "\"");
+        cluster = Cluster.proxied("log.retention-check-interval = 500ms", "tiering.store = \"" + store + "\"");
         for (Node node : cluster.nodes()) {
             machines.add(new Machine(cluster.broker(node.id())));
         }
@@ -193,14 +193,17 @@ class MirrorFaultsIT {
     void aTieredCopyIsReadFromTheStoreAlsoAfterItsPromotion() throws Exception {
         source.createTopic("tiered", 1, Map.of("segment.ms", "500"));
         TestMirror tiered = TestMirror.create(cluster, "tiered", source.bootstrap(), "tiered");
+        TopicPartition partition = new TopicPartition("tiered", 0);
         Sources.write(source, "tiered", 100, Map.of());
         tiered.awaitLevel(source, "tiered");
         cluster.configureTopic("tiered", Map.of("remote.storage.enable", "true", "local.retention.ms", "500"));
-        cluster.awaitOnlyInStore("tiered");
+        await("the first segment is in the store")
+                .until(() -> cluster.offset(partition, OffsetSpec.latestTiered()) == 99);
         Sources.write(source, "tiered", 100, Map.of());
-        Sources.deleteRecords(source, new TopicPartition("tiered", 0), 50);
-        tiered.awaitLevel(source, "tiered");
-        cluster.awaitOnlyInStore("tiered");
+        Sources.deleteRecords(source, partition, 50);
+        await("all but the last batch has left the disks")
+                .during(Duration.ofSeconds(2))
+                .until(() -> cluster.offset(partition, OffsetSpec.earliestLocal()) == 100);
         Copies.assertEqual(source, cluster, "tiered");
 
         tiered.promote();

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -70,6 +71,10 @@ class MirrorIT {
             Sources.write(source, COMPACTED, 10, Map.of("compression.type", codec, "enable.idempotence", false));
         }
         Sources.deleteRecords(source, FIRST, 13);
+        source.admin()
+                .alterConsumerGroupOffsets("billing", Map.of(FIRST, new OffsetAndMetadata(20)))
+                .all()
+                .get();
         cluster.start();
     }
 
@@ -101,6 +106,9 @@ class MirrorIT {
         assertThat(refusedCreation()).contains("does not allow DESCRIBE_CONFIGS");
 
         kafka.allow(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC);
+        assertThat(refusedCreation()).contains("does not allow DESCRIBE on groups");
+
+        kafka.allow(AclOperation.DESCRIBE, ResourceType.GROUP);
         Files.delete(mirror.file(cluster.node(3)));
         assertThat(refusedCreation()).contains("On broker 3", "old.properties' does not exist");
         mirror.writeFile(kafka.file(SecuredKafka.PASSWORD));

@@ -28,6 +28,8 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -57,7 +59,6 @@ public final class MockSource implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Map<String, Topic> topics = new ConcurrentHashMap<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-    private final Set<ApiKeys> requested = ConcurrentHashMap.newKeySet();
     private final int fetchVersion;
 
     /** @param fetchVersion the newest version of Fetch that it knows */
@@ -79,10 +80,6 @@ public final class MockSource implements AutoCloseable {
                         : BatchHeader.read(batch, 0).lastOffset(),
                 batch));
         topics.put(name, new Topic(new Uuid(7, name.hashCode()), partitions, start, byLastOffset));
-    }
-
-    Set<ApiKeys> requested() {
-        return Set.copyOf(requested);
     }
 
     /** A batch with one record for each value. */
@@ -120,7 +117,6 @@ public final class MockSource implements AutoCloseable {
                 ByteBuffer bytes = peer.receive();
                 RequestHeader header = RequestHeader.parse(bytes);
                 short version = header.apiVersion();
-                requested.add(header.apiKey());
                 ApiMessage request = header.apiKey().messageType.newRequest();
                 request.read(new ByteBufferAccessor(bytes), version);
                 peer.send(RawClient.framed(RequestUtils.serialize(
@@ -141,6 +137,8 @@ public final class MockSource implements AutoCloseable {
             return fetch(fetch);
         } else if (request instanceof ListOffsetsRequestData list) {
             return offsets(list);
+        } else if (request instanceof ListGroupsRequestData) {
+            return new ListGroupsResponseData();
         } else if (request instanceof DescribeConfigsRequestData describe) {
             return new DescribeConfigsResponseData()
                     .setResults(describe.resources().stream()
@@ -160,6 +158,8 @@ public final class MockSource implements AutoCloseable {
                         ApiKeys.LIST_OFFSETS,
                         7,
                         ApiKeys.DESCRIBE_CONFIGS,
+                        4,
+                        ApiKeys.LIST_GROUPS,
                         4)
                 .forEach((api, newest) -> versions.apiKeys()
                         .add(new ApiVersionsResponseData.ApiVersion()
@@ -176,6 +176,14 @@ public final class MockSource implements AutoCloseable {
                         .setNodeId(NODE)
                         .setHost("127.0.0.1")
                         .setPort(server.getLocalPort()));
+        if (request.topics() != null) {
+            request.topics().stream()
+                    .filter(asked -> !topics.containsKey(asked.name()))
+                    .forEach(asked -> response.topics()
+                            .add(new MetadataResponseData.MetadataResponseTopic()
+                                    .setName(asked.name())
+                                    .setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code())));
+        }
         topics.forEach((name, topic) -> {
             if (request.topics() == null
                     || request.topics().stream().anyMatch(asked -> asked.name().equals(name))) {

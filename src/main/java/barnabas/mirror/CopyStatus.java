@@ -1,4 +1,4 @@
-package barnabas.broker.mirror;
+package barnabas.mirror;
 
 import org.jspecify.annotations.Nullable;
 
@@ -7,23 +7,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param waitsFor why it copies nothing now; null while it copies
  * @param sourceEnd the source's high watermark in its last response; -1 before the first one
+ * @param idleMs for how long responses have had this high watermark
  * @param offsetsPerSecond how fast the lag shrinks
+ * @param lagMs see {@link Lag}; -1 if it is not known
  */
-public record CopyStatus(@Nullable String waitsFor, long sourceStart, long sourceEnd, double offsetsPerSecond) {
+public record CopyStatus(
+        @Nullable String waitsFor, long sourceStart, long sourceEnd, long idleMs, double offsetsPerSecond, long lagMs) {
     public static CopyStatus waiting(String reason) {
-        return new CopyStatus(reason, -1, -1, 0);
+        return new CopyStatus(reason, -1, -1, 0, 0, -1);
     }
 
     /** The offsets that a copy with this end lacks, as far as the source still has them. */
     public long lagAt(long end) {
-        return lag(sourceStart, sourceEnd, end);
-    }
-
-    static long lag(long sourceStart, long sourceEnd, long end) {
-        return Math.max(0, sourceEnd - Math.max(sourceStart, end));
+        return Lag.offsets(sourceStart, sourceEnd, end);
     }
 
     public CopyStatus waitingFor(String reason) {
-        return new CopyStatus(reason, sourceStart, sourceEnd, offsetsPerSecond);
+        return new CopyStatus(reason, sourceStart, sourceEnd, idleMs, offsetsPerSecond, lagMs);
     }
 }

@@ -1,0 +1,160 @@
+package barnabas.broker.mirror;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import barnabas.broker.BrokerService;
+import barnabas.broker.balance.DiskSpace;
+import barnabas.coordinator.group.GroupCoordinators;
+import barnabas.group.CopiedOffset;
+import barnabas.group.GroupRequest;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.TopicImage;
+import barnabas.mirror.CopyStatus;
+import barnabas.mirror.PartitionReport;
+import barnabas.model.BrokerId;
+import barnabas.model.Eras;
+import barnabas.model.PartitionId;
+import barnabas.partition.Replica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** The actor on each broker that reports on its part in a mirror, and passes copied offsets on to its coordinators. */
+public record MirrorResponder(
+        MirrorParts parts, RunningMirrors running, GroupCoordinators coordinators, DiskSpace disk) {
+    /** Requests and answers may be large, so this name is among the {@code large-message-destinations}. */
+    public static final String NAME = "mirrors";
+
+    private static final long REPLICA_ANSWER_MS = 2_000;
+
+    sealed interface Command extends BrokerService.Message {}
+
+    record CheckFile(String mirror, ActorRef<FileReport> replyTo) implements Command {}
+
+    /** @param fault null if the source's file can be used */
+    record FileReport(@Nullable String fault) implements BrokerService.Message {}
+
+    record MeasureDisk(ActorRef<DiskUse> replyTo) implements Command {}
+
+    /** @param usedShare 0 if it is not known */
+    record DiskUse(double usedShare) implements BrokerService.Message {}
+
+    record Describe(String mirror, ActorRef<Report> replyTo) implements Command {}
+
+    record Report(List<PartitionReport> partitions, Findings findings) implements BrokerService.CompressedMessage {}
+
+    /** @param isFinal whether these are the offsets of a planned promotion, which also count after it */
+    record StoreOffsets(List<GroupOffsets> groups, boolean isFinal, ActorRef<Stored> replyTo) implements Command {}
+
+    record GroupOffsets(String group, boolean isShareGroup, List<CopiedOffset> offsets) {}
+
+    /** @param errors in the order of the groups */
+    record Stored(List<Errors> errors) implements BrokerService.Message {}
+
+    public Behavior<?> behavior() {
+        return Behaviors.receive(Command.class)
+                .onMessage(CheckFile.class, check -> answer(check.replyTo(), checkFile(check.mirror())))
+                .onMessage(MeasureDisk.class, measure -> answer(measure.replyTo(), measureDisk()))
+                .onMessage(Describe.class, describe -> answer(describe.replyTo(), describe(describe.mirror())))
+                .onMessage(StoreOffsets.class, store -> answer(store.replyTo(), store(store)))
+                .build();
+    }
+
+    private static <A> Behavior<Command> answer(ActorRef<A> replyTo, CompletionStage<A> answer) {
+        answer.thenAccept(replyTo::tell);
+        return Behaviors.same();
+    }
+
+    private CompletionStage<FileReport> checkFile(String mirror) {
+        return CompletableFuture.supplyAsync(() -> parts.files().read(mirror), parts.blocking())
+                .thenApply(source ->
+                        new FileReport(source instanceof Source.Unusable unusable ? unusable.reason() : null));
+    }
+
+    private CompletionStage<DiskUse> measureDisk() {
+        return disk.read()
+                .thenApply(space -> new DiskUse(space.map(known -> 1 - (double) known.freeBytes() / known.sizeBytes())
+                        .orElse(0.0)));
+    }
+
+    private CompletionStage<Report> describe(String mirror) {
+        return running.statuses(mirror)
+                .thenComposeAsync(statuses -> led(mirror, statuses), parts.blocking())
+                .thenApply(led -> new Report(led, running.findings(mirror)));
+    }
+
+    private CompletionStage<List<PartitionReport>> led(String mirror, Map<PartitionId, CopyStatus> statuses) {
+        List<CompletionStage<PartitionReport>> led = new ArrayList<>();
+        for (TopicImage topic : parts.cluster().image().topicsOf(mirror)) {
+            for (int partition = 0; partition < topic.partitions().size(); partition++) {
+                PartitionId id = new PartitionId(topic.name(), partition, topic.id());
+                Replica replica = parts.replicas().find(id);
+                if (replica != null && replica.leads()) {
+                    led.add(report(
+                            id,
+                            replica,
+                            statuses.getOrDefault(id, CopyStatus.waiting("its new leader has not fetched yet"))));
+                }
+            }
+        }
+        return Stages.all(led);
+    }
+
+    private static CompletionStage<PartitionReport> report(PartitionId id, Replica replica, CopyStatus status) {
+        Replica.Snapshot now = replica.snapshot();
+        CompletionStage<Set<BrokerId>> voters = Eras.isPromoted(now.leaderEpoch())
+                ? replica.committedVoters()
+                : CompletableFuture.completedFuture(Set.of());
+        return voters.toCompletableFuture()
+                .completeOnTimeout(Set.of(), REPLICA_ANSWER_MS, TimeUnit.MILLISECONDS)
+                .thenApply(committed -> new PartitionReport(
+                        id.topic(),
+                        id.partition(),
+                        now.leaderEpoch(),
+                        now.latestOffset(),
+                        now.lastStableOffset(),
+                        !committed.isEmpty(),
+                        withCommitWait(status, now)));
+    }
+
+    private static CopyStatus withCommitWait(CopyStatus status, Replica.Snapshot replica) {
+        if (!replica.leading()) {
+            return status.waitingFor("its leader reaches no majority of its replicas");
+        }
+        // The limit of rule Y4.
+        return replica.coversElection()
+                ? status
+                : status.waitingFor("its last records are committed with the next record, or by a forced promotion");
+    }
+
+    private CompletionStage<Stored> store(StoreOffsets request) {
+        MetadataImage image = parts.cluster().image();
+        return Stages.all(request.groups().stream()
+                        .map(group -> store(image, group, request.isFinal()))
+                        .toList())
+                .thenApply(Stored::new);
+    }
+
+    private CompletionStage<Errors> store(MetadataImage image, GroupOffsets group, boolean isFinal) {
+        PartitionId coordinator = GroupCoordinators.partitionOf(image, group.group());
+        // A late round must not set back the offsets of a promotion.
+        List<CopiedOffset> offsets = group.offsets().stream()
+                .filter(offset -> isFinal || !isPromoted(image.topic(offset.topicId())))
+                .toList();
+        return coordinator == null
+                ? CompletableFuture.completedFuture(Errors.COORDINATOR_NOT_AVAILABLE)
+                : coordinators.copyOffsets(
+                        coordinator, new GroupRequest.CopyOffsets(group.group(), group.isShareGroup(), offsets));
+    }
+
+    private static boolean isPromoted(@Nullable TopicImage topic) {
+        return topic != null && !topic.isMirrored();
+    }
+}

@@ -1,0 +1,60 @@
+package barnabas.cli.mirror;
+
+import barnabas.events.Printable;
+import barnabas.management.mirrors.MirrorViews.Promotion;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the result of a promotion for people. */
+final class PromotionText {
+    private static final int IN_ONE_LINE_MAX = 5;
+
+    private static final List<String> NEVER_COPIED = List.of(
+            "users: create them with `barnabas user create`",
+            "ACLs: create them with `barnabas acl`",
+            "quotas: set them with `barnabas quota`",
+            "schemas: copy them with `barnabas schema import`",
+            "the settings of groups, and each topic's min.insync.replicas and flush settings");
+
+    private static final String FORCED =
+            """
+            This is the last known state. Records that were not copied stay at the source.
+            Open transactions are aborted. One that was just being committed can be committed in one partition, and aborted in another.
+            Groups continue at the offsets that were copied last, so they can read some records again.
+            """;
+
+    private PromotionText() {}
+
+    static String of(Promotion promotion, boolean isForced) {
+        return (isForced ? MirrorText.table(promotion.partitions()) + "\n" + FORCED : "")
+                + list("Not copied:", promotion.notCopied());
+    }
+
+    static String ofDryRun(Promotion promotion, boolean isForced) {
+        String verdict = promotion.waitsFor().isEmpty()
+                ? "A promotion would not have to wait.\n"
+                : list("A promotion would wait, because:", promotion.waitsFor());
+        return (isForced ? MirrorText.table(promotion.partitions()) + "\n" + FORCED : verdict)
+                + "\n"
+                + list(
+                        "Not copied:",
+                        Stream.concat(promotion.notCopied().stream(), NEVER_COPIED.stream())
+                                .toList())
+                + "\nNothing was changed.\n";
+    }
+
+    private static String list(String title, List<String> lines) {
+        return lines.isEmpty()
+                ? ""
+                : lines.stream()
+                        .map(line -> "  " + Printable.of(line) + "\n")
+                        .collect(Collectors.joining("", title + "\n", ""));
+    }
+
+    static String inOneLine(List<String> reasons) {
+        int more = reasons.size() - IN_ONE_LINE_MAX;
+        return reasons.stream().limit(IN_ONE_LINE_MAX).map(Printable::of).collect(Collectors.joining("; "))
+                + (more > 0 ? "; and " + more + " more" : "");
+    }
+}

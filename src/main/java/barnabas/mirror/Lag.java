@@ -1,0 +1,77 @@
+package barnabas.mirror;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows how far one partition is behind its source (rule Y24). The lag in time is the time since the newest fetch was sent
+ * whose high watermark is committed here, because a forced promotion would lose what the source has got since. Times are
+ * milliseconds of a monotonic clock.
+ */
+public final class Lag {
+    private static final int UNCOMMITTED_MAX = 64;
+    private static final long TREND_MS = 5_000;
+
+    /** A shorter time shows only the size of one response. */
+    private static final long TREND_MIN_MS = 1_000;
+
+    private record Fetch(long sentMs, long sourceEnd) {}
+
+    private record Sample(long atMs, long offsets) {}
+
+    private final List<Fetch> uncommitted = new ArrayList<>();
+    private @Nullable Fetch committed;
+    private long sourceStart = -1;
+    private long sourceEnd = -1;
+    private long endMovedMs;
+    private long respondedMs;
+    private long end;
+    private @Nullable Sample older;
+    private @Nullable Sample newer;
+
+    static long offsets(long sourceStart, long sourceEnd, long end) {
+        return Math.max(0, sourceEnd - Math.max(sourceStart, end));
+    }
+
+    public void onResponse(long sentMs, long nowMs, long logStart, long highWatermark) {
+        endMovedMs = highWatermark == sourceEnd ? endMovedMs : nowMs;
+        respondedMs = nowMs;
+        sourceStart = logStart;
+        sourceEnd = highWatermark;
+        if (uncommitted.size() == UNCOMMITTED_MAX) {
+            // A long copy keeps every second fetch. Its lag then seems larger than it is, but never smaller.
+            for (int index = UNCOMMITTED_MAX - 1; index > 0; index -= 2) {
+                uncommitted.remove(index);
+            }
+        }
+        uncommitted.add(new Fetch(sentMs, highWatermark));
+    }
+
+    /** Call this several times a second, and before {@link #status}. */
+    public void onCommitted(long highWatermark, long nowMs) {
+        end = highWatermark;
+        while (!uncommitted.isEmpty() && uncommitted.get(0).sourceEnd() <= highWatermark) {
+            committed = uncommitted.remove(0);
+        }
+        if (sourceEnd >= 0 && (newer == null || nowMs - newer.atMs() >= TREND_MS)) {
+            Sample now = new Sample(nowMs, offsets(sourceStart, sourceEnd, end));
+            older = newer == null ? now : newer;
+            newer = now;
+        }
+    }
+
+    /** @param lastRecordAgeMs stands in until a fetch is committed; -1 if there is no record */
+    public CopyStatus status(@Nullable String waitsFor, long nowMs, long lastRecordAgeMs) {
+        long lagMs = committed == null ? lastRecordAgeMs : nowMs - committed.sentMs();
+        return new CopyStatus(
+                waitsFor, sourceStart, sourceEnd, respondedMs - endMovedMs, offsetsPerSecond(nowMs), lagMs);
+    }
+
+    /** Over the last five to ten seconds. Negative if the source grows faster than the copy. */
+    private double offsetsPerSecond(long nowMs) {
+        return older == null || nowMs - older.atMs() < TREND_MIN_MS
+                ? 0
+                : 1000.0 * (older.offsets() - offsets(sourceStart, sourceEnd, end)) / (nowMs - older.atMs());
+    }
+}
