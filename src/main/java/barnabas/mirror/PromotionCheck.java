@@ -55,16 +55,22 @@ public record PromotionCheck(List<TopicImage> topics, Map<TopicPartition, Partit
 
     /** @param sourceEnds read AFTER the reports */
     public List<String> ofEnds(Map<TopicPartition, Long> sourceEnds) {
-        List<String> reasons = new ArrayList<>();
+        return offsetsBeyondReports(sourceEnds).stream()
+                .map(offsets -> offsets + " are not copied yet")
+                .toList();
+    }
+
+    /** For each partition that has grown at the source since its report, the new offsets. */
+    public List<String> offsetsBeyondReports(Map<TopicPartition, Long> sourceEnds) {
+        List<String> ranges = new ArrayList<>();
         sourceEnds.forEach((partition, sourceEnd) -> {
             PartitionReport report = reports.get(partition);
             if (report != null && report.end() < sourceEnd) {
-                reasons.add(
-                        partition + " lacks the offsets " + report.end() + " to " + (sourceEnd - 1) + " of the source");
+                ranges.add("the offsets " + report.end() + " to " + (sourceEnd - 1) + " of " + partition);
             }
         });
-        Collections.sort(reasons);
-        return reasons;
+        Collections.sort(ranges);
+        return ranges;
     }
 
     /** @param isToBePromoted also holds for a topic that is not here yet, if all topics are promoted */

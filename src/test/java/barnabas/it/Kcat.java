@@ -12,20 +12,20 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /** Debian's kcat, which uses librdkafka, a client that shares no code with Kafka's. */
-record Kcat(String bootstrap) {
+public record Kcat(String bootstrap) {
     /** Skips the test if kcat is not installed. {@code .ci/run} installs it. */
     static Kcat on(BrokerProcess broker) {
         return at(broker.bootstrap());
     }
 
     /** The same for the address of another listener. */
-    static Kcat at(String bootstrap) {
+    public static Kcat at(String bootstrap) {
         Assumptions.assumeTrue(Installed.has("kcat"), "kcat is not installed: apt-get install kcat");
         return new Kcat(bootstrap);
     }
 
     /** Runs kcat with {@code input} on its standard input, and returns its standard output. */
-    String run(String input, String... arguments) throws IOException, InterruptedException {
+    public String run(String input, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("kcat", "-b", bootstrap, "-q"));
         command.addAll(List.of(arguments));
         Path errors = Files.createTempFile("kcat", ".err");

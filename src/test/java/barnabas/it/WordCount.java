@@ -48,7 +48,7 @@ public final class WordCount {
         start(arguments[0], Path.of(arguments[1]), arguments[2]);
     }
 
-    static KafkaStreams start(String bootstrap, Path state, String guarantee) {
+    public static KafkaStreams start(String bootstrap, Path state, String guarantee) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream(LINES, Consumed.with(Serdes.String(), Serdes.String()))
                 .flatMapValues(line -> List.of(line.split(" ")))
@@ -97,6 +97,13 @@ public final class WordCount {
             }
             producer.flush();
         }
+    }
+
+    /** The same counts, for an application that has moved to other brokers. */
+    public WordCount movedTo(Clients other) {
+        WordCount moved = new WordCount(other);
+        moved.written.putAll(written);
+        return moved;
     }
 
     /** How often each word was written. */

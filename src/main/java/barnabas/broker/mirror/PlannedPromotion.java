@@ -161,7 +161,10 @@ public final class PlannedPromotion {
                     return awaitBatches(System.nanoTime() + BATCHES_WAIT.toNanos())
                             .thenCompose(committed -> sync.copyOffsets(groups, reports, true))
                             .thenCompose(errors -> source.ends(check.topics()))
-                            .thenApply(ends -> failures.addAll(check.ofEnds(ends)));
+                            .thenApply(ends -> failures.addAll(check.offsetsBeyondReports(ends).stream()
+                                    .map(offsets ->
+                                            offsets + " have reached the source meanwhile, and may be missing here")
+                                    .toList()));
                 });
     }
 

@@ -20,7 +20,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  * An application that writes the numbers from 0 on to the partitions of a topic in turn, and reads them as a consumer
  * group. Its producer and its consumer can move to other brokers.
  */
-final class Application implements AutoCloseable {
+public final class Application implements AutoCloseable {
     private static final Duration BETWEEN_RECORDS = Duration.ofMillis(10);
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -35,7 +35,7 @@ final class Application implements AutoCloseable {
     private Loop reader;
 
     /** Starts the application with these brokers. */
-    Application(String topic, int partitions, String group, Clients clients) {
+    public Application(String topic, int partitions, String group, Clients clients) {
         this.topic = topic;
         this.partitions = partitions;
         this.group = group;
@@ -43,7 +43,7 @@ final class Application implements AutoCloseable {
         startReading(clients);
     }
 
-    final void startWriting(Clients clients) {
+    public final void startWriting(Clients clients) {
         Producer<byte[], byte[]> producer = clients.producer(Map.of());
         writer = new Loop(producer, () -> {
             int number = written.get();
@@ -56,11 +56,11 @@ final class Application implements AutoCloseable {
         });
     }
 
-    void stopWriting() {
+    public void stopWriting() {
         writer.close();
     }
 
-    final void startReading(Clients clients) {
+    public final void startReading(Clients clients) {
         List<Integer> numbers = Collections.synchronizedList(new ArrayList<>());
         read.add(numbers);
         Consumer<byte[], byte[]> consumer =
@@ -75,7 +75,7 @@ final class Application implements AutoCloseable {
         });
     }
 
-    void stopReading() {
+    public void stopReading() {
         reader.close();
     }
 
@@ -84,12 +84,12 @@ final class Application implements AutoCloseable {
     }
 
     /** How many numbers the brokers have acknowledged. */
-    int written() {
+    public int written() {
         return written.get();
     }
 
     /** Whether the group has read all numbers up to this one. */
-    boolean hasRead(int number) {
+    public boolean hasRead(int number) {
         return read().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.toSet())
@@ -99,19 +99,19 @@ final class Application implements AutoCloseable {
     }
 
     /** The numbers that the group has read, in order, with a list for each time that it was started. */
-    List<List<Integer>> read() {
+    public List<List<Integer>> read() {
         synchronized (read) {
             return read.stream().map(List::copyOf).toList();
         }
     }
 
     /** The longest time without an acknowledgement since the last call. */
-    Duration longestWritePause() {
+    public Duration longestWritePause() {
         return writePauses.takeLongest();
     }
 
     /** The longest time without a record for the group since the last call. */
-    Duration longestReadPause() {
+    public Duration longestReadPause() {
         return readPauses.takeLongest();
     }
 

@@ -17,6 +17,8 @@ import java.util.Map;
 
 /** A worker of Kafka Connect in distributed mode. Workers with the same group share the connectors. */
 final class ConnectWorker implements AutoCloseable {
+    static final List<String> SMALL_JVM = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final Program program;
@@ -43,16 +45,17 @@ final class ConnectWorker implements AutoCloseable {
         Path file = Files.writeString(folder.resolve("worker-" + port + ".properties"), config);
         Program program = java(
                 folder.resolve("worker-" + port + ".out"),
+                SMALL_JVM,
                 "org.apache.kafka.connect.cli.ConnectDistributed",
                 file.toString());
         return new ConnectWorker(program, URI.create("http://127.0.0.1:" + port));
     }
 
     /** Starts one of the main classes that are installed with Kafka Connect. */
-    static Program java(Path output, String... mainAndArguments) throws Exception {
+    static Program java(Path output, List<String> jvmOptions, String... mainAndArguments) throws Exception {
         Path libraries = Program.install("connect").resolve("lib");
-        List<String> command = new ArrayList<>(
-                List.of("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", libraries + "/*"));
+        List<String> command = new ArrayList<>(List.of("java", "-cp", libraries + "/*"));
+        command.addAll(jvmOptions);
         command.addAll(List.of(mainAndArguments));
         return Program.start(output, Map.of(), command);
     }

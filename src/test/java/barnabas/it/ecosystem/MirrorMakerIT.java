@@ -3,16 +3,13 @@ package barnabas.it.ecosystem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
 import barnabas.it.cluster.Cluster;
-import java.nio.file.Files;
+import barnabas.it.mirror.TestMirror;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,27 +23,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * MirrorMaker 2 between Apache Kafka and Barnabas, while an application moves from one to the other and back. The test
- * takes the steps of {@code docs/operating/migrate.md} with the page's configuration and commands.
+ * takes the steps of {@code docs/operating/mirror-maker.md} with the page's configuration and commands.
  */
 @Tag("ecosystem")
 @Timeout(600)
 class MirrorMakerIT {
-    private static final Path PAGE = Path.of("docs/operating/migrate.md");
     private static final String TOPIC = "orders";
     private static final String GROUP = "billing";
     private static final int PARTITIONS = 3;
 
     /** Records that the application writes in about a second. */
     private static final int SOME = 100;
-
-    private static final Duration COPIED_MAX = Duration.ofMinutes(3);
-
-    /** One broker is enough for the internal topics of this Apache Kafka. */
-    private static final Map<String, String> ONE_BROKER = Map.of(
-            "transaction.state.log.replication.factor", "1",
-            "transaction.state.log.min.isr", "1",
-            "transaction.state.log.num.partitions", "1",
-            "offsets.topic.num.partitions", "1");
 
     @RegisterExtension
     private static final Brokers brokers = new Brokers();
@@ -57,8 +44,8 @@ class MirrorMakerIT {
     @Test
     void anApplicationMovesToBarnabasAndBackWithoutLosingARecord() throws Exception {
         Program.install("connect");
-        try (Cluster kafka =
-                Cluster.kafka(1, "-Xmx384m -XX:TieredStopAtLevel=1", ONE_BROKER).start()) {
+        try (Cluster kafka = Cluster.kafka(1, "-Xmx384m -XX:TieredStopAtLevel=1", MirrorMaker.ONE_BROKER)
+                .start()) {
             kafka.createTopic(
                     TOPIC,
                     PARTITIONS,
@@ -73,21 +60,50 @@ class MirrorMakerIT {
                             "LogAppendTime"));
             try (Application application = new Application(TOPIC, PARTITIONS, GROUP, kafka.clients())) {
                 moveThereAndBack(application, kafka);
+                assertNothingIsLost(application, kafka, brokers.cluster());
+            }
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void anApplicationReturnsAfterAMirrorWithoutLosingARecord() throws Exception {
+        Program.install("connect");
+        try (Cluster kafka = Cluster.kafka(1, MirrorMaker.ONE_BROKER).start();
+                Cluster barnabas = Cluster.barnabas().start()) {
+            kafka.createTopic(TOPIC, PARTITIONS, Map.of());
+            TestMirror mirror = TestMirror.create(barnabas, "old", kafka.bootstrap(), TOPIC);
+            try (Application application = new Application(TOPIC, PARTITIONS, GROUP, kafka.clients())) {
+                awaitProgress(application);
+                application.close();
+                mirror.run("promote", "").succeeded();
+                int first = application.written();
+                try (Program mirrorMaker =
+                        startMirrorMaker(MirrorMaker.config(kafka, barnabas) + MirrorMaker.backAfterAMirror())) {
+                    await().atMost(MirrorMaker.COPIED_MAX).untilAsserted(() -> assertThat(mirrorMaker.lines())
+                            .filteredOn(line -> line.contains("Resetting offset for partition " + TOPIC))
+                            .hasSizeGreaterThanOrEqualTo(PARTITIONS));
+                    application.startWriting(barnabas.clients());
+                    application.startReading(barnabas.clients());
+                    awaitOffsets(mirrorMaker, kafka.clients(), first / PARTITIONS + 1);
+                    moveConsumer(application, kafka.clients());
+                    moveProducer(application, barnabas, kafka);
+                    application.stopWriting();
+                    await().until(() -> application.hasRead(application.written() - 1));
+                }
                 assertNothingIsLost(application, kafka);
             }
         }
     }
 
     private void moveThereAndBack(Application application, Cluster kafka) throws Exception {
-        String config = block("properties", 0)
-                .replace("kafka-1:9092,kafka-2:9092", kafka.bootstrap())
-                .replace("barnabas-1:9092,barnabas-2:9092", brokers.bootstrap());
+        String config = MirrorMaker.config(kafka, brokers.cluster());
         try (Program mirrorMaker = startMirrorMaker(config)) {
             awaitOffsets(mirrorMaker, brokers.clients(), 0);
             assertThat(retention()).isEqualTo("86400000");
             moveConsumer(application, brokers.clients());
         }
-        try (Program mirrorMaker = startMirrorMaker(config + block("properties", 1))) {
+        try (Program mirrorMaker = startMirrorMaker(config + MirrorMaker.reversedOffsets())) {
             awaitProgress(application);
             int first = moveProducer(application, kafka, brokers.cluster());
             try (Brokers.Outage outage = brokers.killLeader(TOPIC)) {
@@ -99,20 +115,18 @@ class MirrorMakerIT {
             moveProducer(application, brokers.cluster(), kafka);
             application.stopWriting();
             await().until(() -> application.hasRead(application.written() - 1));
-            awaitCopied(kafka, brokers.cluster());
+            new MirrorMaker(folder).awaitCopied(kafka, brokers.cluster());
         }
     }
 
     private Program startMirrorMaker(String config) throws Exception {
-        Path file = Files.writeString(folder.resolve("migrate.properties"), config);
-        return ConnectWorker.java(
-                folder.resolve("mirror-maker.out"), "org.apache.kafka.connect.mirror.MirrorMaker", file.toString());
+        return new MirrorMaker(folder).start(ConnectWorker.SMALL_JVM, config);
     }
 
     /** Waits until the group has larger offsets than this one in all partitions. */
     private static void awaitOffsets(Program mirrorMaker, Clients clients, long offset) {
         try (Admin admin = clients.admin()) {
-            await().atMost(COPIED_MAX).untilAsserted(() -> assertThat(admin.listConsumerGroupOffsets(GROUP)
+            await().atMost(MirrorMaker.COPIED_MAX).untilAsserted(() -> assertThat(admin.listConsumerGroupOffsets(GROUP)
                             .partitionsToOffsetAndMetadata()
                             .get()
                             .values())
@@ -150,7 +164,7 @@ class MirrorMakerIT {
         application.longestWritePause();
         application.stopWriting();
         int first = application.written();
-        awaitCopied(from, to);
+        new MirrorMaker(folder).awaitCopied(from, to);
         application.startWriting(to.clients());
         awaitProgress(application);
         System.out.printf("The producer paused for %s.%n", application.longestWritePause());
@@ -162,24 +176,13 @@ class MirrorMakerIT {
         await().until(() -> application.hasRead(goal));
     }
 
-    /** Runs the page's command. On the way back, it gets the addresses in reverse. */
-    private void awaitCopied(Cluster from, Cluster to) throws Exception {
-        Map<String, String> environment = Map.of(
-                "PATH", BrokerProcess.DISTRIBUTION.resolve("bin").toAbsolutePath() + ":" + System.getenv("PATH"),
-                "KAFKA", from.bootstrap(),
-                "BARNABAS", to.bootstrap());
-        try (Program command =
-                Program.start(folder.resolve("copied.out"), environment, List.of("bash", "-e", "-c", block("sh", 0)))) {
-            assertThat(command.awaitEnd(COPIED_MAX)).as(command::output).isZero();
-        }
-    }
-
-    /** Both clusters have each record once and in order. The group may only have read records again after it moved. */
-    private static void assertNothingIsLost(Application application, Cluster kafka) {
+    /** The clusters have each record once and in order. The group may only have read records again after it moved. */
+    private static void assertNothingIsLost(Application application, Cluster... clusters) {
         Map<Integer, List<Integer>> all =
                 byPartition(IntStream.range(0, application.written()).boxed());
-        assertThat(byPartition(numbers(kafka.clients()))).isEqualTo(all);
-        assertThat(byPartition(numbers(brokers.clients()))).isEqualTo(all);
+        for (Cluster cluster : clusters) {
+            assertThat(byPartition(numbers(cluster.clients()))).isEqualTo(all);
+        }
         List<List<Integer>> read = application.read();
         assertThat(byPartition(read.stream().flatMap(List::stream).distinct())).isEqualTo(all);
         assertThat(read).allSatisfy(numbers -> assertThat(numbers).doesNotHaveDuplicates());
@@ -193,15 +196,5 @@ class MirrorMakerIT {
 
     private static Map<Integer, List<Integer>> byPartition(Stream<Integer> numbers) {
         return numbers.collect(Collectors.groupingBy(number -> number % PARTITIONS));
-    }
-
-    /** A code block of the page. */
-    private static String block(String language, int index) throws Exception {
-        return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(PAGE))
-                .results()
-                .map(block -> block.group(1))
-                .toList()
-                .get(index);
     }
 }

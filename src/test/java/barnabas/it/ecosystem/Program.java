@@ -91,7 +91,7 @@ public final class Program implements AutoCloseable {
     }
 
     /** The end of what the process has written to stdout and stderr, for messages of tests that fail. */
-    String output() {
+    public String output() {
         List<String> lines = lines();
         return command + ":\n"
                 + String.join("\n", lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size()));
@@ -121,10 +121,14 @@ public final class Program implements AutoCloseable {
     }
 
     /** Waits for a process that ends by itself, and returns its exit code. */
-    int awaitEnd(Duration atMost) throws InterruptedException {
+    public int awaitEnd(Duration atMost) throws InterruptedException {
         boolean ended = process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS);
         assertThat(ended).as("it ends within %s: %s", atMost, output()).isTrue();
         return process.exitValue();
+    }
+
+    public long pid() {
+        return process.pid();
     }
 
     public boolean isAlive() {

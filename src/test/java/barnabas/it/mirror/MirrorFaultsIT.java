@@ -234,7 +234,7 @@ class MirrorFaultsIT {
 
         RecoverCommand.Ended recovery = RecoverCommand.recoverAlone(cluster, cluster.node(1));
         assertThat(recovery.said()).contains("it is promoted, so its mirror copies no more records into it");
-        cluster.node(1).start();
+        cluster.startStopped();
 
         mirror.awaitState(idle, MirrorViews.STOPPED, "`barnabas cluster recover` has promoted");
         Sources.write(cluster, idle, 1, Map.of());

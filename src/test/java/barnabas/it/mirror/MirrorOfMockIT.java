@@ -160,6 +160,20 @@ class MirrorOfMockIT {
     }
 
     @Test
+    void recordsThatReachTheSourceDuringAPromotionAreNamed() throws Exception {
+        ByteBuffer first = batch(0, "in time");
+        TestMirror mirror = mirrorOf("late", 0, first);
+        mirror.awaitEnds("late", List.of(1L));
+        source.afterListOffsets(() -> source.put("late", 1, 0, List.of(first, batch(1, "too", "late"))));
+
+        CommandRun promotion = mirror.run("promote", "");
+
+        assertThat(promotion.err())
+                .contains("The topics are promoted, but the offsets 1 to 2 of late-0 have reached the source");
+        assertThat(promotion.exitCode()).isEqualTo(1);
+    }
+
+    @Test
     void eachMistakeInTheCreationNamesItsCause() throws Exception {
         TestMirror mirror = new TestMirror(cluster, "wrong");
         assertThat(mirror.run("create", "--topics x").err()).contains("wrong.properties' does not exist");

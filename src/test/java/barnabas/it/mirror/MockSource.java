@@ -60,6 +60,7 @@ public final class MockSource implements AutoCloseable {
     private final Map<String, Topic> topics = new ConcurrentHashMap<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final int fetchVersion;
+    private volatile Runnable afterListOffsets = () -> {};
 
     /** @param fetchVersion the newest version of Fetch that it knows */
     public MockSource(int fetchVersion) throws IOException {
@@ -80,6 +81,11 @@ public final class MockSource implements AutoCloseable {
                         : BatchHeader.read(batch, 0).lastOffset(),
                 batch));
         topics.put(name, new Topic(new Uuid(7, name.hashCode()), partitions, start, byLastOffset));
+    }
+
+    /** Runs when the source has read its offsets for a response. */
+    void afterListOffsets(Runnable change) {
+        afterListOffsets = change;
     }
 
     /** A batch with one record for each value. */
@@ -136,7 +142,9 @@ public final class MockSource implements AutoCloseable {
         } else if (request instanceof FetchRequestData fetch) {
             return fetch(fetch);
         } else if (request instanceof ListOffsetsRequestData list) {
-            return offsets(list);
+            ListOffsetsResponseData response = offsets(list);
+            afterListOffsets.run();
+            return response;
         } else if (request instanceof ListGroupsRequestData) {
             return new ListGroupsResponseData();
         } else if (request instanceof DescribeConfigsRequestData describe) {

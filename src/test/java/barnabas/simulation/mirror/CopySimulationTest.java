@@ -1,11 +1,12 @@
 package barnabas.simulation.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Rules Y7, Y8, Y11, Y12 and Y18 with a source that changes. */
+/** Rules Y7, Y8, Y11, Y12, Y18 and Y19 with a source that changes. */
 class CopySimulationTest {
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 1000);
 
@@ -16,6 +17,13 @@ class CopySimulationTest {
                 .count();
 
         assertThat(stopped).isBetween(SEEDS / 20L, SEEDS / 2L);
+    }
+
+    @Test
+    void aPlannedPromotionWaitsUntilNothingWouldBeLostAndNoLonger() {
+        LongStream.rangeClosed(1, SEEDS / 10).forEach(seed -> assertThatCode(() -> PromotionSimulation.play(seed))
+                .as("seed=" + seed)
+                .doesNotThrowAnyException());
     }
 
     private static boolean play(long seed) {

@@ -1,0 +1,2 @@
+/** Benchmarks that compare a mirror with MirrorMaker 2. */
+package barnabas.bench.mirror;
