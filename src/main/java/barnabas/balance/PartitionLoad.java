@@ -58,9 +58,6 @@ final class PartitionLoad {
 
     /** Why no replica may be added or replaced for this reason now; null if one may (rule W4). */
     @Nullable String obstacle(MoveReason reason, Set<BrokerId> reachable) {
-        if (image.isMirrored()) {
-            return "it is mirrored, so its replicas stay until its promotion";
-        }
         if (image.isMoving() && leader != null && (isCopying() || !reason.emptiesBroker())) {
             return "a reassignment is under way";
         }

@@ -1,5 +1,6 @@
 package barnabas.consensus;
 
+import java.util.Optional;
 import barnabas.model.Eras;
 import barnabas.model.Starts;
 import java.util.ArrayList;
@@ -52,6 +53,9 @@ final class Leader extends Role {
     /** Until then, this leader waits for its log to be committed before it leaves its era (rule Y3). */
     private long leavesEraAtMs = Output.NO_WAKE;
 
+    /** The voters that the next era of a mirrored partition should have, as of the last input (rule Y5). */
+    private @Nullable Membership nextVoters;
+
     private Leader(ReplicaState state, Starts highestOfVotes) {
         super(state);
         this.electedMs = state.nowMs();
@@ -60,7 +64,7 @@ final class Leader extends Role {
         this.inheritedStarts =
                 state.rules.inheritedStarts(state.log.starts(), highestOfVotes).atMost(electedEnd);
         this.replication = new Replication(state, electedEnd);
-        this.membershipChange = new MembershipChange(state);
+        this.membershipChange = new MembershipChange(state, electedEnd);
     }
 
     static Leader elected(ReplicaState state, Starts highestOfVotes) {
@@ -158,6 +162,9 @@ final class Leader extends Role {
 
     @Override
     Role onNewEra() {
+        if (!state.rules.leaderKeepsItsEra()) {
+            state.eras.enterNewest();
+        }
         leavesEraAtMs = Math.min(leavesEraAtMs, state.nowMs() + state.settings.transferMs());
         return this;
     }
@@ -360,6 +367,7 @@ final class Leader extends Role {
         inheritStart();
         commit();
         acknowledge(hasLease);
+        nextVoters = null;
         if (hasLease) {
             changeMembership();
         }
@@ -494,24 +502,43 @@ final class Leader extends Role {
     }
 
     private void changeMembership() {
-        if (handOver != null || !writesOwnEntries() || !membershipChange.isNeeded()) {
+        if (handOver != null || !membershipChange.isNeeded() || !prepareChangeOfVoters()) {
             return;
+        }
+        MembershipChange.Step step = membershipChange.next(followers.values(), this::isConnectedVoter);
+        if (step.transferTo() != null) {
+            onTransfer(new Input.Transfer(step.transferTo()));
+        } else if (!writesOwnEntries()) {
+            nextVoters = step.membership();
+        } else if (step.membership() != null) {
+            append(List.of(controlBatch(new Control.Voters(step.membership()))));
+            syncFollowers();
+        }
+    }
+
+    /** Returns whether the voters may change now. */
+    private boolean prepareChangeOfVoters() {
+        if (!writesOwnEntries()) {
+            return hasSettledEra();
         }
         boolean ownCommitted = state.isOnlyVoter() || (ownStart != UNKNOWN && state.log.highWatermark() > ownStart);
         if (!ownCommitted && ownStart == UNKNOWN && !wroteLeaderChange) {
             wroteLeaderChange = true;
             append(List.of(controlBatch(Control.LEADER_CHANGE))); // M3: a change needs a committed batch of this epoch
-            return;
+            return false;
         }
-        if (state.rules.mayChangeMembership(state.log.membershipCommitted(), ownCommitted)) {
-            MembershipChange.Step step = membershipChange.next(followers.values(), this::isConnectedVoter);
-            if (step.membership() != null) {
-                append(List.of(controlBatch(new Control.Voters(step.membership()))));
-                syncFollowers();
-            } else if (step.transferTo() != null) {
-                onTransfer(new Input.Transfer(step.transferTo()));
-            }
-        }
+        return state.rules.mayChangeMembership(state.log.membershipCommitted(), ownCommitted);
+    }
+
+    /** Y5: whether this leader is in the newest mirrored era that it knows, and no voter of a former era is needed any more. */
+    boolean hasSettledEra() {
+        return state.isInMirroredEpoch()
+                && !state.eras.knowsEraAfter(state.term())
+                && state.rules.mayLeaveEra(Quorum.reachedByMajority(matchOffsets(state.membership())), electedEnd);
+    }
+
+    Optional<Membership> nextVoters() {
+        return Optional.ofNullable(nextVoters);
     }
 
     /**

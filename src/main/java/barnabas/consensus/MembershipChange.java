@@ -19,16 +19,26 @@ final class MembershipChange {
         static final Step NONE = new Step(null, null);
     }
 
+    private static final long CATCH_UP_MS = 1000;
+
     private final ReplicaState state;
+    private final long electedEnd;
 
     /** The voter that this leader has added last, until it has been offered the leadership. */
     private @Nullable ReplicaId newVoter;
 
-    MembershipChange(ReplicaState state) {
+    /** What a new voter of a mirrored partition must hold, and until when that is enough. */
+    private long catchUpEnd;
+
+    private long catchUpUntilMs = Long.MIN_VALUE;
+
+    /** @param electedEnd the end of the leader's log at its election */
+    MembershipChange(ReplicaState state, long electedEnd) {
         this.state = state;
+        this.electedEnd = electedEnd;
     }
 
-    /** Whether the log's voters differ from the target's. */
+    /** Whether the voters differ from the target's. */
     boolean isNeeded() {
         var target = state.target().voters();
         Membership membership = state.membership();
@@ -38,7 +48,7 @@ final class MembershipChange {
     }
 
     Step next(Collection<Progress> followers, Predicate<Progress> isConnected) {
-        Membership membership = state.log.newestMembership();
+        Membership membership = state.logNamesVoters() ? state.log.newestMembership() : state.membership();
         for (ReplicaId wanted : state.target().voters()) {
             if (!membership.contains(wanted) && isCaughtUp(wanted, followers)) {
                 Optional<ReplicaId> wiped = membership.otherVoterOn(wanted.broker(), wanted);
@@ -113,10 +123,22 @@ final class MembershipChange {
                         && follower.mode() == Progress.Mode.STREAMING
                         && state.links().isAlive(wanted.broker())
                         && follower.hasRepliedInSession(state.links().session(wanted.broker()))
-                        && state.rules.isCaughtUp(follower.match(), state.log.highWatermark());
+                        && state.rules.isCaughtUp(follower.match(), endToReach());
             }
         }
         return false;
+    }
+
+    /** Y5: a replica that gets only committed batches is always behind the high watermark of a busy partition. */
+    private long endToReach() {
+        if (state.logNamesVoters()) {
+            return state.log.highWatermark();
+        }
+        if (state.nowMs() >= catchUpUntilMs) {
+            catchUpEnd = Math.max(state.log.highWatermark(), electedEnd);
+            catchUpUntilMs = state.nowMs() + CATCH_UP_MS;
+        }
+        return catchUpEnd;
     }
 
     /** Begins a change only if a majority of the new voters is in touch and sound. */

@@ -287,6 +287,16 @@ public final class RaftNode {
         return role instanceof Leader leader && leader.awaitsPromotionBatch();
     }
 
+    /** The voters for which this leader wants a new era, as of the last input. Empty if it wants none now (rule Y5). */
+    public Optional<Membership> nextVoters() {
+        return role instanceof Leader leader ? leader.nextVoters() : Optional.empty();
+    }
+
+    /** Whether this replica leads a mirrored partition that needs no voter of a former era any more (rule Y5). */
+    public boolean hasSettledEra() {
+        return role instanceof Leader leader && leader.hasSettledEra();
+    }
+
     /** The condition of the lease; empty if this replica does not lead. */
     public Optional<LeaseCondition> leaseCondition() {
         return role instanceof Leader leader ? Optional.of(leader.leaseCondition()) : Optional.empty();

@@ -82,7 +82,7 @@ final class Replication {
                 follower.replica(),
                 state.term(),
                 log.epochs().positionAt(log.start()),
-                log.membershipBefore(log.start()),
+                state.rules.membershipOfReset(log.membershipBefore(log.start()), state.membership()),
                 state.tombstonesRemovedBelow(),
                 log.starts().explicitLogStart()));
     }
@@ -142,7 +142,7 @@ final class Replication {
             // Y4: only voters have a tail. Until that is committed, the high watermark can lie within a batch.
             return state.log.highWatermark() < electedEnd
                     ? 0
-                    : Math.min(state.log.highWatermark(), state.log.written());
+                    : state.rules.sendableToLearner(state.log.highWatermark(), state.log.written());
         }
         return state.isOnlyVoter() && !state.log.membershipCommitted() ? state.log.flushed() : state.log.written();
     }

@@ -211,6 +211,16 @@ public class Rules {
         return logNamesVoters;
     }
 
+    /** Y2: the voters of an era must not reach a follower's {@code log-start}, where they would outlive the era. */
+    Membership membershipOfReset(Membership ofLog, Membership current) {
+        return ofLog;
+    }
+
+    /** Y3: each epoch has one set of voters. */
+    boolean leaderKeepsItsEra() {
+        return true;
+    }
+
     /** Y3: a replica stands only in the era whose voters it counts. */
     boolean mayStandIn(int epoch, int firstEpochOfEra) {
         return Eras.areInOneEra(epoch, firstEpochOfEra);
@@ -229,6 +239,16 @@ public class Rules {
     /** Y4, case 3: only the voters of this era can have such a log, and all of them have the tail. */
     boolean allVotersCommitTail(int tailEpoch, int term) {
         return Eras.areInOneEra(tailEpoch, term);
+    }
+
+    /** Y4: case 3 relies on logs in which only voters have a tail. */
+    long sendableToLearner(long committed, long written) {
+        return Math.min(committed, written);
+    }
+
+    /** Y5: the majorities of eras that are no neighbours need not overlap, so each era passes the log on to the next. */
+    boolean mayLeaveEra(long confirmedByMajority, long inheritedEnd) {
+        return confirmedByMajority >= inheritedEnd;
     }
 
     /** Y6, Y17: only a leader in a mirrored epoch copies. */

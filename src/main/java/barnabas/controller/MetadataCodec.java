@@ -82,6 +82,7 @@ public final class MetadataCodec {
             Map.entry("mirror-set", MetadataRecord.MirrorSet.class),
             Map.entry("mirror-deleted", MetadataRecord.MirrorDeleted.class),
             Map.entry("copy-stopped", MetadataRecord.CopyStopped.class),
+            Map.entry("era-begun", MetadataRecord.EraBegun.class),
             Map.entry("topics-promoted", MetadataRecord.TopicsPromoted.class),
             Map.entry("snapshot-begun", SnapshotBegun.class),
             Map.entry("snapshot-ended", SnapshotEnded.class));

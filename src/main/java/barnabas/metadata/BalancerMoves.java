@@ -102,8 +102,7 @@ public final class BalancerMoves {
         if (partition.isMoving() && !move.reason().emptiesBroker()) {
             return Outcome.refused(Errors.REASSIGNMENT_IN_PROGRESS, "The partition's replicas are moving already.");
         }
-        Outcome movable = partition.validateVotersAfter(move.to());
-        return movable.succeeded() ? validateStep(move) : movable;
+        return validateStep(move);
     }
 
     private boolean restoresPlacement(BalancerMove move) {

@@ -314,6 +314,9 @@ public final class MetadataImage {
             return withChanged(
                     List.of(stopped.topicId()), topic -> topic.withStop(stopped.partition(), stopped.reason()));
         }
+        if (record instanceof MetadataRecord.EraBegun begun) {
+            return withChanged(List.of(begun.topicId()), topic -> topic.withEra(begun));
+        }
         if (record instanceof MetadataRecord.TopicsPromoted promoted) {
             return withChanged(promoted.topicIds(), TopicImage::promoted);
         }

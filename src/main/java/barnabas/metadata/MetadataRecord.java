@@ -164,6 +164,10 @@ public sealed interface MetadataRecord {
     /** A mirror does not copy this partition any more (rule Y12). */
     record CopyStopped(Uuid topicId, int partition, String reason) implements MetadataRecord {}
 
+    /** A mirrored partition has other voters from this epoch on (rule Y5). */
+    record EraBegun(Uuid topicId, int partition, int firstEpoch, List<PartitionImage.Founder> voters)
+            implements MetadataRecord {}
+
     /** The last era of all partitions of these topics has begun (rule Y17). */
     record TopicsPromoted(List<Uuid> topicIds) implements MetadataRecord {}
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = MirrorChange.Delete.class, name = "delete"),
     @JsonSubTypes.Type(value = MirrorChange.AddTopic.class, name = "add-topic"),
     @JsonSubTypes.Type(value = MirrorChange.AddPartitions.class, name = "add-partitions"),
+    @JsonSubTypes.Type(value = MirrorChange.BeginEra.class, name = "begin-era"),
     @JsonSubTypes.Type(value = MirrorChange.Stop.class, name = "stop"),
     @JsonSubTypes.Type(value = MirrorChange.Promote.class, name = "promote")
 })
@@ -35,6 +36,14 @@ public sealed interface MirrorChange {
 
     /** @param changes a null value returns a setting to this cluster's default */
     record CopySettings(Uuid topicId, Map<String, @Nullable String> changes) implements MirrorChange {}
+
+    /**
+     * A leader wants other voters (rule Y5).
+     *
+     * @param replicasEpoch {@link PartitionImage#epoch} in the image of the leader's broker
+     */
+    record BeginEra(Uuid topicId, int partition, int leaderEpoch, int replicasEpoch, List<PartitionImage.Founder> voters)
+            implements MirrorChange {}
 
     /** Ends the copying of a partition for good (rule Y12). */
     record Stop(Uuid topicId, int partition, String reason) implements MirrorChange {}

@@ -72,6 +72,10 @@ public final class MirrorUpdates {
             return addTopic(add);
         } else if (change instanceof MirrorChange.AddPartitions add) {
             return addPartitions(add);
+        } else if (change instanceof MirrorChange.BeginEra begin) {
+            Decision<Outcome> decision = EraChange.decide(image, begin);
+            decision.records().forEach(this::add);
+            return decision.answer();
         } else if (change instanceof MirrorChange.Stop stop) {
             return stop(stop);
         }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * {@code replicas} has first those that stay or are added, in their order, and then those that are removed, as in Kafka
  * (KIP-455).
  *
- * @param founders the voters when the partition was created (rules L3, M1). They never change
+ * @param founders the voters when the partition was created (rules L3, M1). They change only with the era of a
+ *     mirrored partition (rule Y5)
  * @param adding those of {@code replicas} that were not there before the move began
  * @param removing those of {@code replicas} that are removed once the others have been added. One that is also in
  *     {@code adding} belonged to a target that was given up
@@ -191,21 +192,17 @@ public record PartitionImage(
                 firstEpochOfEra);
     }
 
-    /** Whether the partition is a copy that is not promoted yet. Its voters cannot change until then. */
+    /** Whether the partition is a copy that is not promoted yet. */
     public boolean isMirrored() {
         return Eras.isMirrored(firstEpochOfEra);
     }
 
-    /** Refuses a target that would change the voters of a mirrored partition. Their order may change. */
-    Outcome validateVotersAfter(List<BrokerId> target) {
-        return isMirrored() && !Set.copyOf(target).equals(Set.copyOf(replicas))
-                ? Outcome.refused(
-                        Errors.POLICY_VIOLATION, "The replicas of a mirrored partition stay until its promotion.")
-                : Outcome.DONE;
+    PartitionImage inEra(int firstEpoch) {
+        return inEra(firstEpoch, founders);
     }
 
-    PartitionImage inEra(int firstEpoch) {
+    PartitionImage inEra(int firstEpoch, List<Founder> voters) {
         return new PartitionImage(
-                partition, replicas, founders, adding, removing, epoch, reason, manual, placement, firstEpoch);
+                partition, replicas, voters, adding, removing, epoch, reason, manual, placement, firstEpoch);
     }
 }

@@ -67,10 +67,6 @@ public final class Reassignments {
         if (!valid.succeeded()) {
             return valid;
         }
-        Outcome movable = assignment.validateVotersAfter(target);
-        if (!movable.succeeded()) {
-            return movable;
-        }
         int count = assignment.target().size();
         if (!mayChangeCount && target.size() != count) {
             return Outcome.refused(

@@ -72,6 +72,13 @@ public record TopicImage(
         return origin == null ? this : withOrigin(origin.withStop(partition, reason));
     }
 
+    TopicImage withEra(MetadataRecord.EraBegun begun) {
+        PartitionImage before = partition(begun.partition());
+        return before == null
+                ? this
+                : withPartition(begun.partition(), before.inEra(begun.firstEpoch(), begun.voters()));
+    }
+
     TopicImage promoted() {
         return withPartitions(partitions.stream()
                 .map(partition -> partition.inEra(Eras.FIRST_PROMOTED))

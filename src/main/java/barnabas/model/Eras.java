@@ -36,6 +36,16 @@ public final class Eras {
         return isPromoted(epoch) ? FIRST_PROMOTED : 0;
     }
 
+    /** The first epoch of the era behind this mirrored epoch. Behind the last mirrored era, that is the promoted one. */
+    public static int firstEpochAfter(int mirroredEpoch) {
+        return firstEpochOf(mirroredEpoch) + EPOCHS_OF_MIRRORED_ERA;
+    }
+
+    /** Whether an epoch directly follows another. The first one of an era counts as that. */
+    public static boolean isNext(int earlier, int later) {
+        return later == earlier + 1 || (later > earlier && later == firstEpochOf(later));
+    }
+
     /** How many epochs lie between two, without those that the beginning of an era has skipped. */
     public static int distance(int earlier, int later) {
         return later - Math.max(earlier, firstEpochOf(later));

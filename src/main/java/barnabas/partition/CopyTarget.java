@@ -1,5 +1,6 @@
 package barnabas.partition;
 
+import barnabas.consensus.ReplicaId;
 import barnabas.records.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -21,6 +22,11 @@ public interface CopyTarget {
         public CompletionStage<Result> copy(Copy copy) {
             return CompletableFuture.completedFuture(Result.REFUSED);
         }
+
+        @Override
+        public CompletionStage<Optional<NextVoters>> nextVoters() {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
     };
 
     /**
@@ -40,6 +46,9 @@ public interface CopyTarget {
      */
     record Copy(int epoch, long expectedEnd, List<ByteBuffer> batches, long sourceStart, boolean missesRecords) {}
 
+    /** @param epoch that of the leader who wants these voters */
+    record NextVoters(int epoch, List<ReplicaId> voters) {}
+
     enum Result {
         COMMITTED,
         /** The replica does not copy in this epoch or at this offset, or has lost its leadership since. */
@@ -53,4 +62,7 @@ public interface CopyTarget {
 
     /** Further copies may follow before the stage completes. */
     CompletionStage<Result> copy(Copy copy);
+
+    /** Empty unless the replica leads, and is ready for the next step towards its target (rule Y5). */
+    CompletionStage<Optional<NextVoters>> nextVoters();
 }

@@ -14,6 +14,11 @@ record LocalCopyTarget(LocalReplica replica, Executor blocking) implements CopyT
                 .thenApplyAsync(written -> written.flatMap(this::readEnd), blocking);
     }
 
+    @Override
+    public CompletionStage<Optional<NextVoters>> nextVoters() {
+        return replica.ask(RaftCommand.FindNextVoters::new, Optional.empty());
+    }
+
     private Optional<End> readEnd(Copies.WrittenLog written) {
         LogView log = written.log();
         try {

@@ -106,6 +106,8 @@ sealed interface RaftCommand extends ReplicaCommand {
 
     record FindCopyEnd(CompletableFuture<Optional<Copies.WrittenLog>> reply) implements OfMirror {}
 
+    record FindNextVoters(CompletableFuture<Optional<CopyTarget.NextVoters>> reply) implements OfMirror {}
+
     record Copy(CopyTarget.Copy copy, CompletableFuture<CopyTarget.Result> reply) implements OfMirror {}
 
     /** Answers a command that will not be carried out. */
@@ -123,6 +125,8 @@ sealed interface RaftCommand extends ReplicaCommand {
         } else if (command instanceof EndTransaction end) {
             end.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
         } else if (command instanceof FindCopyEnd find) {
+            find.reply().complete(Optional.empty());
+        } else if (command instanceof FindNextVoters find) {
             find.reply().complete(Optional.empty());
         } else if (command instanceof Copy copy) {
             copy.reply().complete(CopyTarget.Result.REFUSED);

@@ -273,6 +273,9 @@ final class RaftDriver {
             RaftCommand.refuse(command, Errors.NOT_LEADER_OR_FOLLOWER);
         } else if (command instanceof RaftCommand.FindCopyEnd find) {
             find.reply().complete(copies.writtenLog());
+        } else if (command instanceof RaftCommand.FindNextVoters find) {
+            input(new Input.Tick());
+            find.reply().complete(node.nextVoters().map(next -> new CopyTarget.NextVoters(node.term(), next.voters())));
         } else if (command instanceof RaftCommand.Copy copy) {
             copies.append(copy.copy(), copy.reply());
             processPending();
@@ -389,13 +392,11 @@ final class RaftDriver {
         }
     }
 
-    /**
-     * The voters by this replica's own log; none if it may not answer as the leader, or if a change is not committed
-     * (rule M4).
-     */
+    /** The voters; none if this replica may not answer as the leader, or if a change is under way (rules M4, Y5). */
     private Set<BrokerId> committedVoters() {
+        learnEra(); // The caller must not get the voters of an era that is over in its own image.
         Set<BrokerId> voters = new HashSet<>();
-        if (outputs.serves() && node.logNamesVoters() && node.membershipCommitted()) {
+        if (outputs.serves() && (node.logNamesVoters() ? node.membershipCommitted() : node.hasSettledEra())) {
             node.membership().voters().forEach(voter -> voters.add(voter.broker()));
         }
         return voters;

@@ -220,7 +220,7 @@ public interface Replica {
 
     /**
      * The brokers whose replicas vote. Empty unless this replica leads and no change of the membership is under way
-     * (rule M4). A mirrored partition has none until its promotion batch is committed. Never fails.
+     * (rules M4, Y5). In a promoted epoch, it is empty until the promotion batch is committed. Never fails.
      */
     CompletionStage<Set<BrokerId>> committedVoters();
 

@@ -8,6 +8,18 @@ public enum BrokenMirrorRules {
             return true;
         }
     }),
+    Y2_A_RESET_NAMES_THE_VOTERS_OF_THE_ERA(new Rules() {
+        @Override
+        Membership membershipOfReset(Membership ofLog, Membership current) {
+            return ofLog.size() == 0 ? current : ofLog;
+        }
+    }),
+    Y3_A_LEADER_COUNTS_THE_VOTERS_OF_A_NEWER_ERA(new Rules() {
+        @Override
+        boolean leaderKeepsItsEra() {
+            return false;
+        }
+    }),
     Y3_STANDS_BEYOND_ITS_ERA(new Rules() {
         @Override
         boolean mayStandIn(int epoch, int firstEpochOfEra) {
@@ -36,6 +48,24 @@ public enum BrokenMirrorRules {
         @Override
         boolean allVotersCommitTail(int tailEpoch, int term) {
             return false;
+        }
+    }),
+    Y4_ALL_VOTERS_COMMIT_THE_TAIL_OF_A_FORMER_ERA(new Rules() {
+        @Override
+        boolean allVotersCommitTail(int tailEpoch, int term) {
+            return true;
+        }
+    }),
+    Y4_A_LEARNER_GETS_THE_TAIL(new Rules() {
+        @Override
+        long sendableToLearner(long committed, long written) {
+            return written;
+        }
+    }),
+    Y5_LEAVES_AN_ERA_BEFORE_A_MAJORITY_HAS_THE_LOG(new Rules() {
+        @Override
+        boolean mayLeaveEra(long confirmedByMajority, long inheritedEnd) {
+            return true;
         }
     }),
     Y6_COPIES_TO_ANY_END(new Rules() {

@@ -1,5 +1,6 @@
 package barnabas.simulation;
 
+import barnabas.consensus.Membership;
 import barnabas.consensus.Batch;
 import barnabas.consensus.Control;
 import barnabas.consensus.Input;
@@ -157,6 +158,11 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     @Override
     public void publish(Output output) {
         lease = replica.leaseCondition();
+        if (kind == RaftNode.Kind.LEADER) {
+            replicaSet
+                    .mirror()
+                    .ifPresent(mirror -> mirror.controller().requireVotersOfEra(replica.term(), replica.membership()));
+        }
         replicaSet
                 .history()
                 .exposed(
@@ -413,6 +419,10 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
 
     boolean awaitsPromotionBatch() {
         return !gone && replica.awaitsPromotionBatch(node.context());
+    }
+
+    Optional<Membership> nextVoters() {
+        return gone ? Optional.empty() : replica.nextVoters();
     }
 
     void promote(int openTransactions) {

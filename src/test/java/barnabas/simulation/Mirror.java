@@ -15,15 +15,14 @@ import java.util.stream.LongStream;
 
 /**
  * What a mirrored partition has around it: a source that is busy at times and idle at others, a copier on each broker, and
- * metadata that reach the brokers late. It checks each batch that a leader makes.
+ * a controller. It checks each batch that a leader makes.
  */
 final class Mirror {
     private static final int BATCHES_PER_FETCH_MAX = 4;
 
     private final World world;
     private final ReplicaSet replicaSet;
-    private final Input.Era mirrored;
-    private final Input.Era promoted;
+    private final MirrorController controller;
 
     /** How many offsets each batch of the source covers, by its base offset. */
     private final NavigableMap<Long, Integer> source = new TreeMap<>();
@@ -33,13 +32,15 @@ final class Mirror {
 
     private long sourceEnd;
     private boolean sourceIsIdle;
-    private boolean isPromoted;
 
-    Mirror(World world, ReplicaSet replicaSet, Membership voters) {
+    Mirror(World world, ReplicaSet replicaSet, MirrorController controller) {
         this.world = world;
         this.replicaSet = replicaSet;
-        this.mirrored = new Input.Era(Eras.FIRST_MIRRORED, voters);
-        this.promoted = new Input.Era(Eras.FIRST_PROMOTED, voters);
+        this.controller = controller;
+    }
+
+    MirrorController controller() {
+        return controller;
     }
 
     void begin() {
@@ -74,6 +75,8 @@ final class Mirror {
             }
             if (driver.kind() == RaftNode.Kind.LEADER) {
                 fetch(node, driver.status().term(), driver.status().logEnd());
+                driver.input(new Input.Tick());
+                driver.nextVoters().ifPresent(voters -> controller.ask(driver.status().term(), voters));
             }
         }));
         world.after(world.between(10, 80), () -> runCopier(node));
@@ -87,37 +90,6 @@ final class Mirror {
         if (!counts.isEmpty()) {
             long delayMs = world.chance(0.1) ? world.between(50, 2000) : world.between(0, 10);
             node.later(delayMs, () -> node.toReplica(() -> node.driver().copy(new Input.Copy(epoch, from, counts))));
-        }
-    }
-
-    /** Begins the last era, unless that has happened. */
-    void promote() {
-        if (!isPromoted) {
-            isPromoted = true;
-            replicaSet.history().tell("promoted");
-            for (Node node : replicaSet.nodes()) {
-                announcePromotionTo(node);
-            }
-        }
-    }
-
-    boolean isPromoted() {
-        return isPromoted;
-    }
-
-    /** A broker can open its replica with metadata that are older than it has known before (rule F4). */
-    Input.Era eraAtOpening(Node node) {
-        if (!isPromoted || world.chance(0.5)) {
-            announcePromotionTo(node);
-            return mirrored;
-        }
-        return promoted;
-    }
-
-    private void announcePromotionTo(Node node) {
-        if (isPromoted) {
-            long delayMs = world.chance(0.3) ? world.between(100, 3000) : world.between(0, 100);
-            node.later(delayMs, () -> node.toReplica(() -> node.driver().input(promoted)));
         }
     }
 

@@ -1,5 +1,6 @@
 package barnabas.simulation;
 
+import barnabas.model.Eras;
 import barnabas.consensus.RaftNode;
 import barnabas.consensus.RuleBook;
 import java.util.List;
@@ -13,25 +14,31 @@ final class MirrorSimulation {
     enum Ending {
         PROMOTED_DURING_FAULTS,
         LEVEL,
-        /** A voter is gone, and an epoch lies between that of the tail and the leader's (rule Y4). */
+        /** The tail is of a former era. Or a voter is gone, and an epoch lies between the tail's and the leader's (rule Y4). */
         TAIL_WAITS
     }
 
-    record Result(Ending ending, long copiedOffsets, long acked) {}
+    record Result(Ending ending, long copiedOffsets, int eras, long acked) {}
 
     private final World world;
     private final Scenario scenario;
     private final Simulation simulation;
     private final ReplicaSet replicaSet;
     private final Mirror mirror;
+    private final MirrorController controller;
 
     /** @param profile null lets the seed choose one */
     MirrorSimulation(long seed, Scenario.Profile profile, RuleBook rules) {
+        this(seed, profile, rules, MirrorController.Flaw.NONE);
+    }
+
+    MirrorSimulation(long seed, Scenario.Profile profile, RuleBook rules, MirrorController.Flaw flaw) {
         this.world = new World(seed);
         this.scenario = profile == null ? Scenario.of(world) : Scenario.of(world, profile);
-        this.replicaSet = ReplicaSet.mirrored(world, scenario, rules);
+        this.replicaSet = ReplicaSet.mirrored(world, scenario, rules, flaw);
         this.simulation = new Simulation(world, scenario, replicaSet);
         this.mirror = replicaSet.mirror().orElseThrow();
+        this.controller = mirror.controller();
     }
 
     Result run() {
@@ -39,20 +46,20 @@ final class MirrorSimulation {
         mirror.begin();
         replicaSet.faults().begin();
         if (world.chance(0.5)) {
-            world.after(world.between(0, scenario.faultsUntilMs()), mirror::promote);
+            world.after(world.between(0, scenario.faultsUntilMs()), controller::promote);
         }
         simulation.runUntil(scenario.faultsUntilMs());
         mirror.stopSource();
-        Ending ending = mirror.isPromoted() ? Ending.PROMOTED_DURING_FAULTS : awaitLevel();
-        long copied = mirror.isPromoted() ? 0 : mirror.sourceEnd();
-        mirror.promote();
-        return new Result(ending, copied, simulation.awaitServing().acked());
+        Ending ending = controller.isPromoted() ? Ending.PROMOTED_DURING_FAULTS : awaitLevel();
+        long copied = controller.isPromoted() ? 0 : mirror.sourceEnd();
+        controller.promote();
+        return new Result(ending, copied, controller.eraCount(), simulation.awaitServing().acked());
     }
 
     private Ending awaitLevel() {
         long untilMs = world.nowMs() + simulation.servesAgainMs();
         while (world.nowMs() <= untilMs) {
-            if (hasCopiedAll() && isCommittedEverywhere()) {
+            if (hasCopiedAll() && isCommittedEverywhere() && controller.hasVoters(replicaSet.target())) {
                 return Ending.LEVEL;
             }
             simulation.runUntil(world.nowMs() + Simulation.CHECK_MS);
@@ -83,7 +90,8 @@ final class MirrorSimulation {
         boolean lacksVoter = status.membership().voters().stream()
                 .anyMatch(voter -> voter.broker().value() == replicaSet.faults().leftStuck()
                         || !replicaSet.node(voter.broker().value()).disk().self.equals(voter));
-        return lacksVoter && status.highWatermark() < status.logEnd() && leader.lastEpochInLog() < status.term() - 1;
+        boolean isOfFormerEra = !Eras.areInOneEra(leader.lastEpochInLog(), status.term());
+        return (lacksVoter || isOfFormerEra) && status.highWatermark() < status.logEnd() && leader.lastEpochInLog() < status.term() - 1;
     }
 
     List<String> story() {

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rules Y1 to Y4, Y6 and Y17 under faults. */
+/** Rules Y1 to Y6 and Y17 under faults. */
 class MirrorSimulationTest {
     private static final int SEEDS = 600;
     private static final int SEEDS_IN_SOAK = 30_000;
@@ -45,6 +45,9 @@ class MirrorSimulationTest {
                 .isGreaterThan(10L * seeds);
         assertThat(results.stream().mapToLong(MirrorSimulation.Result::acked).sum())
                 .isGreaterThan(5L * seeds);
+        assertThat(results.stream().filter(result -> result.eras() > 3).count())
+                .as("seeds that change the voters more than once")
+                .isGreaterThan(seeds / 20);
         return endings;
     }
 

@@ -90,7 +90,7 @@ final class Node implements Links {
         diskHangs = false;
         driver = new Driver(this, replicaSet, disk);
         driver.input(new Input.Target(replicaSet.target(), java.util.Set.of()));
-        replicaSet.mirror().ifPresent(mirror -> driver.input(mirror.eraAtOpening(this)));
+        replicaSet.mirror().ifPresent(mirror -> driver.input(mirror.controller().eraAtOpening(this)));
     }
 
     void kill(boolean powerCut, boolean missed) {

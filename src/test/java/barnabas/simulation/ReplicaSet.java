@@ -27,14 +27,15 @@ final class ReplicaSet {
     private long directories;
 
     ReplicaSet(World world, Scenario scenario, RuleBook rules, Flaw flaw) {
-        this(world, scenario, rules, flaw, false);
+        this(world, scenario, rules, flaw, Optional.empty());
     }
 
-    static ReplicaSet mirrored(World world, Scenario scenario, RuleBook rules) {
-        return new ReplicaSet(world, scenario, rules, Flaw.NONE, true);
+    static ReplicaSet mirrored(World world, Scenario scenario, RuleBook rules, MirrorController.Flaw flaw) {
+        return new ReplicaSet(world, scenario, rules, Flaw.NONE, Optional.of(flaw));
     }
 
-    private ReplicaSet(World world, Scenario scenario, RuleBook rules, Flaw flaw, boolean isMirrored) {
+    /** @param ofController empty unless the partition is mirrored */
+    private ReplicaSet(World world, Scenario scenario, RuleBook rules, Flaw flaw, Optional<MirrorController.Flaw> ofController) {
         this.world = world;
         this.scenario = scenario;
         this.rules = rules;
@@ -47,8 +48,8 @@ final class ReplicaSet {
             all.add(newReplica(id));
         }
         target = List.copyOf(all.subList(0, scenario.voters()));
-        created = isMirrored ? Membership.NONE : new Membership(target);
-        mirror = isMirrored ? Optional.of(new Mirror(world, this, new Membership(target))) : Optional.empty();
+        created = ofController.isPresent() ? Membership.NONE : new Membership(target);
+        mirror = ofController.map(its -> new Mirror(world, this, new MirrorController(world, this, new Membership(target), its)));
         for (int id = 0; id < nodes.length; id++) {
             nodes[id] = new Node(id, world, this, new Disk(all.get(id), created), flaw);
         }

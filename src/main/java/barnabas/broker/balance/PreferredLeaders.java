@@ -1,5 +1,6 @@
 package barnabas.broker.balance;
 
+import barnabas.model.Eras;
 import barnabas.balance.BalanceDecider;
 import barnabas.broker.Leaders;
 import barnabas.broker.balance.Transfers.LeaderTransfer;
@@ -127,7 +128,7 @@ final class PreferredLeaders {
         }
         long keptUntilMs = nowMs + BalanceDecider.leaderStays(id).toMillis();
         // In an epoch between the two, the preferred replica may have led.
-        boolean inherited = before != null && before.epoch() + 1 == epoch && before.isReturnPending(nowMs);
+        boolean inherited = before != null && Eras.isNext(before.epoch(), epoch) && before.isReturnPending(nowMs);
         boolean missed = inherited || (leader.broker().equals(self) && epoch == firstLeaderEpochs.applyAsInt(id));
         return new SyncState(epoch, keptUntilMs, incarnation, missed, inSync, nowMs);
     }

@@ -46,8 +46,12 @@ public final class RunningMirrors {
     public Behavior<?> behavior(ControllerApi controller) {
         return Behaviors.<Wake>setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Wake.CHECK, CHECK_EVERY);
+            EraRequests eras = new EraRequests(parts, controller);
             return Behaviors.receiveMessage(check -> {
                 followMetadata(context, controller);
+                if (!running.isEmpty()) {
+                    eras.check();
+                }
                 return Behaviors.same();
             });
         }));
