@@ -36,6 +36,9 @@ final class Follower extends Role {
 
     private boolean wasChanging;
 
+    /** Whether the leader's {@code TakeOver} has come before the metadata with the leader's era (rule Y5). */
+    private boolean takesOverInNextEra;
+
     Follower(ReplicaState state) {
         super(state);
         state.eras.enterNewest();
@@ -146,6 +149,11 @@ final class Follower extends Role {
     Role onTakeOver(Message.TakeOver takeOver) {
         leaderCommit = Math.max(leaderCommit, takeOver.commit());
         commit();
+        takesOverInNextEra = !state.logNamesVoters() && !state.mayStand();
+        return takeOver();
+    }
+
+    private Role takeOver() {
         if (!state.mayStand()
                 || !state.rules.mayVote(state.integrity())
                 || state.log.isChanging()
@@ -158,7 +166,7 @@ final class Follower extends Role {
     @Override
     Role onNewEra() {
         state.eras.enterNewest();
-        return this;
+        return takesOverInNextEra ? takeOver() : this;
     }
 
     @Override

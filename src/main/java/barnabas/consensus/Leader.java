@@ -1,6 +1,5 @@
 package barnabas.consensus;
 
-import java.util.Optional;
 import barnabas.model.Eras;
 import barnabas.model.Starts;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**

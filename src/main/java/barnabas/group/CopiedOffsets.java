@@ -7,6 +7,7 @@ import barnabas.model.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -17,6 +18,12 @@ import org.apache.kafka.common.protocol.Errors;
 public final class CopiedOffsets {
     /** The mark of a share partition. Its first OPEN replaces it, and no coordinator draws it. */
     public static final long TOKEN = 0;
+
+    /** The answer if the group keeps an offset of its own that is lower than the source's, and would read records again. */
+    public static final Errors OWN_OFFSET_IS_LOWER = Errors.OFFSET_NOT_AVAILABLE;
+
+    /** The answer if it keeps a higher one, as a group does that has moved here early. */
+    public static final Errors OWN_OFFSET_IS_HIGHER = Errors.OFFSET_OUT_OF_RANGE;
 
     /** The mark of a committed offset. The source's leader epoch would look like a truncation here (rule C3). */
     private static final int LEADER_EPOCH = -2;
@@ -45,11 +52,12 @@ public final class CopiedOffsets {
         List<GroupRecord> records = List.of();
         if (error == Errors.NONE) {
             records = request.isForShareGroup() ? shareRecords() : offsetRecords();
+            error = compareOwnOffsets();
         }
         if (records.isEmpty()) {
             out.answer(ticket, request.refused(error));
         } else {
-            out.write(new Write(group.id, true, records, List.of(new Answer(ticket, request.refused(Errors.NONE)))));
+            out.write(new Write(group.id, true, records, List.of(new Answer(ticket, request.refused(error)))));
         }
     }
 
@@ -67,13 +75,38 @@ public final class CopiedOffsets {
         return group.hasMembers() ? Errors.NON_EMPTY_GROUP : Errors.NONE;
     }
 
+    private Errors compareOwnOffsets() {
+        Errors error = Errors.NONE;
+        for (CopiedOffset copied : request.offsets()) {
+            long own = ownOffset(copied).orElse(copied.offset());
+            if (own < copied.offset()) {
+                return OWN_OFFSET_IS_LOWER;
+            }
+            error = own > copied.offset() ? OWN_OFFSET_IS_HIGHER : error;
+        }
+        return error;
+    }
+
+    private OptionalLong ownOffset(CopiedOffset copied) {
+        if (request.isForShareGroup()) {
+            ShareState present = group.shares.latest(new TopicIdPartition(copied.topicId(), copied.partition()));
+            return present == null || present.token() == TOKEN
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(present.startOffset());
+        }
+        CommittedOffset present = group.offsets.get(new TopicPartition(copied.topic(), copied.partition()));
+        return present == null || present.leaderEpoch() == LEADER_EPOCH
+                ? OptionalLong.empty()
+                : OptionalLong.of(present.offset());
+    }
+
     private List<GroupRecord> offsetRecords() {
         List<GroupRecord> records = new ArrayList<>();
         for (CopiedOffset copied : request.offsets()) {
             TopicPartition partition = new TopicPartition(copied.topic(), copied.partition());
             CommittedOffset present = group.offsets.get(partition);
             boolean isOfClient =
-                    group.pending.has(partition) || (present != null && present.leaderEpoch() != LEADER_EPOCH);
+                    group.pending.has(partition) || ownOffset(copied).isPresent();
             if (!isOfClient && (present == null || !isCurrent(present, copied))) {
                 records.add(new GroupRecord.OffsetCommitted(
                         group.id,

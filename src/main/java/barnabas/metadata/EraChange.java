@@ -1,14 +1,15 @@
 package barnabas.metadata;
 
 import barnabas.metadata.PartitionImage.Founder;
-import java.util.Collections;
-import java.util.stream.Collectors;
 import barnabas.model.Eras;
-import org.apache.kafka.common.protocol.Errors;
+import barnabas.model.Outcome;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import barnabas.model.Outcome;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.protocol.Errors;
+
 /** Decides whether a mirrored partition begins an era with other voters (rule Y5). */
 public final class EraChange {
     private EraChange() {}
@@ -42,7 +43,8 @@ public final class EraChange {
         if (!Eras.isMirrored(firstEpoch)) {
             return refused(
                     Errors.POLICY_VIOLATION,
-                    "Partition " + request.partition() + " of the topic with the id " + request.topicId() + " has changed its voters too often. Promote the topic, or delete it to copy it anew.");
+                    "Partition " + request.partition() + " of the topic with the id " + request.topicId()
+                            + " has changed its voters too often. Promote the topic, or delete it to copy it anew.");
         }
         return new Decision<>(
                 List.of(new MetadataRecord.EraBegun(
@@ -52,8 +54,10 @@ public final class EraChange {
 
     /** The leader may have decided with an older target than its broker's image has. */
     private static boolean isOneStep(Set<Founder> before, List<Founder> after, Set<Founder> target) {
-        List<Founder> added = after.stream().filter(voter -> !before.contains(voter)).toList();
-        List<Founder> removed = before.stream().filter(voter -> !after.contains(voter)).toList();
+        List<Founder> added =
+                after.stream().filter(voter -> !before.contains(voter)).toList();
+        List<Founder> removed =
+                before.stream().filter(voter -> !after.contains(voter)).toList();
         return added.size() + removed.size() == 1
                 && !after.isEmpty()
                 && target.containsAll(added)

@@ -42,7 +42,8 @@ public sealed interface MirrorChange {
      *
      * @param replicasEpoch {@link PartitionImage#epoch} in the image of the leader's broker
      */
-    record BeginEra(Uuid topicId, int partition, int leaderEpoch, int replicasEpoch, List<PartitionImage.Founder> voters)
+    record BeginEra(
+            Uuid topicId, int partition, int leaderEpoch, int replicasEpoch, List<PartitionImage.Founder> voters)
             implements MirrorChange {}
 
     /** Ends the copying of a partition for good (rule Y12). */

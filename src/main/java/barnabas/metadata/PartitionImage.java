@@ -3,14 +3,11 @@ package barnabas.metadata;
 import barnabas.metadata.MetadataRecord.PartitionReassigned;
 import barnabas.model.BrokerId;
 import barnabas.model.Eras;
-import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**

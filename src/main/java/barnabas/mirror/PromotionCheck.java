@@ -100,6 +100,14 @@ public record PromotionCheck(List<TopicImage> topics, Map<TopicPartition, Partit
                 .allMatch(report -> report != null && report.isPromoted()));
     }
 
+    /** The groups that have gone on at the source since their offsets were read for the promotion. */
+    public static List<String> groupsThatWentOn(SourceGroups copied, SourceGroups now) {
+        return now.groups().stream()
+                .filter(group -> !copied.groups().contains(group))
+                .map(group -> "the group " + group.name() + " has gone on at the source meanwhile")
+                .toList();
+    }
+
     public static List<String> ofGroups(SourceGroups source) {
         List<String> reasons = new ArrayList<>(source.failures());
         for (SourceGroup group : source.groups()) {

@@ -20,12 +20,16 @@ public record SourceGroup(
         boolean hasMembers,
         boolean isCommitting,
         Map<TopicPartition, Offset> offsets) {
-    public record Offset(long offset, String metadata) {}
+    public record Offset(long offset, String metadata) {
+        /** A share group has finished all records. This becomes the end of the copy. */
+        public static final Offset END = new Offset(Long.MAX_VALUE, "");
+    }
 
     /**
      * The request that stores the offsets here. Those of partitions without a report are left out.
      *
      * @param topics the mirrored topics, by their names
+     * @param reports from BEFORE the offsets were read
      */
     public GroupRequest.CopyOffsets copy(Map<String, TopicImage> topics, Map<TopicPartition, PartitionReport> reports) {
         List<CopiedOffset> copied = new ArrayList<>();

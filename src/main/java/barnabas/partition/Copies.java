@@ -55,7 +55,10 @@ final class Copies {
                 || copy.epoch() != node.term()
                 || copy.expectedEnd() != appender.end().endOffset()) {
             reply.complete(Result.REFUSED);
-        } else if (MissedMarkers.arePossible(copy, appender.producers())) {
+        } else if (MissedMarkers.arePossible(
+                copy,
+                appender.producers(),
+                outputs.readers().settings().cleanup().compacts())) {
             reply.complete(Result.MAY_MISS_MARKER);
         } else if (copy.batches().isEmpty() || appendBatches(copy, reply)) {
             epoch = copy.epoch();

@@ -14,13 +14,16 @@ import org.jspecify.annotations.Nullable;
 final class MissedMarkers {
     private MissedMarkers() {}
 
-    /** @param producers those of the log before this copy */
-    static boolean arePossible(CopyTarget.Copy copy, ProducerStates producers) {
+    /**
+     * @param producers those of the log before this copy
+     * @param isCompacted whether an earlier copy may have had a gap in place of the marker
+     */
+    static boolean arePossible(CopyTarget.Copy copy, ProducerStates producers, boolean isCompacted) {
         if (copy.missesRecords() && !producers.snapshot().inTransaction().isEmpty()) {
             return true;
         }
         Set<Long> seen = new HashSet<>();
-        boolean followsGap = false;
+        boolean followsGap = isCompacted;
         for (ByteBuffer batch : copy.batches()) {
             BatchHeader header = BatchHeader.read(batch, batch.position());
             followsGap |= header.isFiller();

@@ -54,6 +54,16 @@ class CopiedOffsetsTest {
     }
 
     @Test
+    void anOffsetOfTheGroupItselfIsComparedWithThatOfTheSource() {
+        groups.commitIn(5, 3);
+        groups.endTransaction(5, true);
+
+        assertThat(List.of(copy(false, 2), copy(false, 3), copy(false, 4)))
+                .containsExactly(CopiedOffsets.OWN_OFFSET_IS_HIGHER, Errors.NONE, CopiedOffsets.OWN_OFFSET_IS_LOWER);
+        assertThat(groups.committed()).isEqualTo(3);
+    }
+
+    @Test
     void aGroupOfTheOtherKindKeepsItsName() {
         copy(true, 7);
 

@@ -1,10 +1,10 @@
 package barnabas.simulation;
 
-import barnabas.consensus.Membership;
 import barnabas.consensus.Batch;
 import barnabas.consensus.Control;
 import barnabas.consensus.Input;
 import barnabas.consensus.LeaseCondition;
+import barnabas.consensus.Membership;
 import barnabas.consensus.Message;
 import barnabas.consensus.Output;
 import barnabas.consensus.RaftNode;
@@ -159,9 +159,8 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     public void publish(Output output) {
         lease = replica.leaseCondition();
         if (kind == RaftNode.Kind.LEADER) {
-            replicaSet
-                    .mirror()
-                    .ifPresent(mirror -> mirror.controller().requireVotersOfEra(replica.term(), replica.membership()));
+            replicaSet.mirror().ifPresent(mirror -> mirror.controller()
+                    .requireVotersOfEra(replica.term(), replica.membership()));
         }
         replicaSet
                 .history()

@@ -355,7 +355,13 @@ final class Faults {
                 || !voters.containsAll(replicaSet.target())) {
             return false;
         }
-        return lostDisksAreWhole();
+        return lostDisksAreWhole()
+                && replicaSet.mirror().stream()
+                        .allMatch(mirror -> mirror.controller().hasVoters(voters));
+    }
+
+    boolean hasLostDisks() {
+        return !lostDisks.isEmpty();
     }
 
     private boolean lostDisksAreWhole() {

@@ -2,7 +2,6 @@ package barnabas.simulation;
 
 import barnabas.consensus.Control;
 import barnabas.consensus.Input;
-import barnabas.consensus.Membership;
 import barnabas.consensus.RaftNode;
 import barnabas.model.Eras;
 import barnabas.model.Position;
@@ -76,7 +75,8 @@ final class Mirror {
             if (driver.kind() == RaftNode.Kind.LEADER) {
                 fetch(node, driver.status().term(), driver.status().logEnd());
                 driver.input(new Input.Tick());
-                driver.nextVoters().ifPresent(voters -> controller.ask(driver.status().term(), voters));
+                driver.nextVoters()
+                        .ifPresent(voters -> controller.ask(driver.status().term(), voters));
             }
         }));
         world.after(world.between(10, 80), () -> runCopier(node));

@@ -2,12 +2,13 @@ package barnabas.simulation;
 
 import barnabas.consensus.Input;
 import barnabas.consensus.Membership;
-import java.util.ArrayList;
-import barnabas.model.Eras;
-import java.util.List;
 import barnabas.consensus.ReplicaId;
+import barnabas.model.Eras;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /** The eras of a simulated mirror. Requests reach the controller late, and its metadata reach the brokers late. */
 final class MirrorController {
     /** Each constant but the first makes the controller break rule Y5. */
@@ -46,20 +47,21 @@ final class MirrorController {
     }
 
     /**
-     * The real controller also refuses a step that the target has overtaken. That is left out during the faults, because safety
-     * must not depend on it.
+     * The real controller also refuses a step that the target has overtaken. Safety must not depend on that, so it is left out
+     * unless the partition has to recover.
      */
     private void decide(int leaderEpoch, Membership voters) {
-        boolean isCurrent = Eras.areInOneEra(leaderEpoch, newest().firstEpoch())
-                || flaw == Flaw.ACCEPTS_A_REQUEST_OF_A_FORMER_ERA;
+        boolean isCurrent =
+                Eras.areInOneEra(leaderEpoch, newest().firstEpoch()) || flaw == Flaw.ACCEPTS_A_REQUEST_OF_A_FORMER_ERA;
         List<ReplicaId> differing = Stream.concat(voters.voters().stream(), newest().voters().voters().stream())
                 .filter(voter -> voters.contains(voter) != newest().voters().contains(voter))
                 .toList();
         if (isPromoted() || !isCurrent || differing.size() != 1) {
             return;
         }
-        boolean followsTarget = voters.contains(differing.get(0)) == replicaSet.target().contains(differing.get(0));
-        if (followsTarget || !replicaSet.faults().over()) {
+        boolean followsTarget =
+                voters.contains(differing.get(0)) == replicaSet.target().contains(differing.get(0));
+        if (followsTarget || !(replicaSet.faults().over() || replicaSet.faults().hasLostDisks())) {
             begin(
                     Eras.firstEpochAfter(newest().firstEpoch()),
                     flaw == Flaw.CHANGES_ALL_VOTERS_AT_ONCE ? new Membership(replicaSet.target()) : voters);
@@ -93,7 +95,8 @@ final class MirrorController {
 
     private void announceTo(Node node) {
         Input.Era era = newest();
-        long delayMs = world.chance(0.3) ? world.between(100, 3000) : world.between(0, 100);
+        long delayMs =
+                !replicaSet.faults().over() && world.chance(0.3) ? world.between(100, 3000) : world.between(0, 100);
         node.later(delayMs, () -> node.toReplica(() -> node.driver().input(era)));
     }
 

@@ -1,8 +1,8 @@
 package barnabas.simulation;
 
-import barnabas.model.Eras;
 import barnabas.consensus.RaftNode;
 import barnabas.consensus.RuleBook;
+import barnabas.model.Eras;
 import java.util.List;
 
 /**
@@ -53,7 +53,8 @@ final class MirrorSimulation {
         Ending ending = controller.isPromoted() ? Ending.PROMOTED_DURING_FAULTS : awaitLevel();
         long copied = controller.isPromoted() ? 0 : mirror.sourceEnd();
         controller.promote();
-        return new Result(ending, copied, controller.eraCount(), simulation.awaitServing().acked());
+        return new Result(
+                ending, copied, controller.eraCount(), simulation.awaitServing().acked());
     }
 
     private Ending awaitLevel() {
@@ -91,7 +92,9 @@ final class MirrorSimulation {
                 .anyMatch(voter -> voter.broker().value() == replicaSet.faults().leftStuck()
                         || !replicaSet.node(voter.broker().value()).disk().self.equals(voter));
         boolean isOfFormerEra = !Eras.areInOneEra(leader.lastEpochInLog(), status.term());
-        return (lacksVoter || isOfFormerEra) && status.highWatermark() < status.logEnd() && leader.lastEpochInLog() < status.term() - 1;
+        return (lacksVoter || isOfFormerEra)
+                && status.highWatermark() < status.logEnd()
+                && leader.lastEpochInLog() < status.term() - 1;
     }
 
     List<String> story() {

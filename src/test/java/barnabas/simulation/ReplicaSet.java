@@ -35,7 +35,8 @@ final class ReplicaSet {
     }
 
     /** @param ofController empty unless the partition is mirrored */
-    private ReplicaSet(World world, Scenario scenario, RuleBook rules, Flaw flaw, Optional<MirrorController.Flaw> ofController) {
+    private ReplicaSet(
+            World world, Scenario scenario, RuleBook rules, Flaw flaw, Optional<MirrorController.Flaw> ofController) {
         this.world = world;
         this.scenario = scenario;
         this.rules = rules;
@@ -49,7 +50,8 @@ final class ReplicaSet {
         }
         target = List.copyOf(all.subList(0, scenario.voters()));
         created = ofController.isPresent() ? Membership.NONE : new Membership(target);
-        mirror = ofController.map(its -> new Mirror(world, this, new MirrorController(world, this, new Membership(target), its)));
+        mirror = ofController.map(
+                its -> new Mirror(world, this, new MirrorController(world, this, new Membership(target), its)));
         for (int id = 0; id < nodes.length; id++) {
             nodes[id] = new Node(id, world, this, new Disk(all.get(id), created), flaw);
         }

@@ -1,6 +1,5 @@
 package barnabas.broker.balance;
 
-import barnabas.model.Eras;
 import barnabas.balance.BalanceDecider;
 import barnabas.broker.Leaders;
 import barnabas.broker.balance.Transfers.LeaderTransfer;
@@ -9,6 +8,7 @@ import barnabas.metadata.BrokerImage;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
 import barnabas.model.PartitionId;
 import java.util.ArrayList;
 import java.util.Collection;

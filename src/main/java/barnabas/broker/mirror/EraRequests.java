@@ -1,27 +1,28 @@
 package barnabas.broker.mirror;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import barnabas.controller.ControllerApi;
-import barnabas.partition.CopyTarget;
-import java.time.Duration;
 import barnabas.metadata.EraChange;
-import org.apache.kafka.common.protocol.Errors;
-import java.util.HashMap;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MirrorChange;
-import java.util.Optional;
+import barnabas.metadata.PartitionImage;
+import barnabas.metadata.TopicImage;
 import barnabas.model.Outcome;
 import barnabas.model.PartitionId;
-import barnabas.metadata.PartitionImage;
+import barnabas.partition.CopyTarget;
 import barnabas.partition.Replica;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import barnabas.metadata.TopicImage;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Asks the controller for new eras, for the mirrored partitions that this broker leads and whose voters have to change (rule
  * Y5). A request that is lost or refused is repeated by the next check, here or on the next leader. One thread calls it.
@@ -79,7 +80,8 @@ final class EraRequests {
         for (String mirror : image.mirrors().keySet()) {
             for (TopicImage topic : image.topicsOf(mirror)) {
                 topic.partitions().stream()
-                        .filter(partition -> partition.replicas().contains(parts.cluster().self()))
+                        .filter(partition ->
+                                partition.replicas().contains(parts.cluster().self()))
                         .filter(partition -> EraChange.isNeeded(image, partition))
                         .forEach(partition -> changing.put(
                                 new PartitionId(topic.name(), partition.partition(), topic.id()), partition));

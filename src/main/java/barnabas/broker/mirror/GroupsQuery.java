@@ -24,6 +24,7 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -105,11 +106,15 @@ final class GroupsQuery {
                 group,
                 starts.partitionsToOffsetInfo(group.groupId())
                         .toCompletionStage()
-                        .thenApply(offsets -> group(
-                                group,
-                                inTopics(offsets, start -> new SourceGroup.Offset(start.startOffset(), "")),
-                                false)))));
+                        .thenApply(offsets -> group(group, inTopics(offsets, GroupsQuery::startOf), false)))));
         return Stages.all(read);
+    }
+
+    /** Apache Kafka stores a start offset only with the next acknowledgement, but its lag counts all finished records. */
+    private static SourceGroup.Offset startOf(SharePartitionOffsetInfo info) {
+        return info.lag().equals(Optional.of(0L))
+                ? SourceGroup.Offset.END
+                : new SourceGroup.Offset(info.startOffset(), "");
     }
 
     private static boolean isShareGroup(GroupListing group) {

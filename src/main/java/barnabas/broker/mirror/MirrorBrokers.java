@@ -7,6 +7,7 @@ import barnabas.broker.Leaders;
 import barnabas.broker.mirror.MirrorResponder.GroupOffsets;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.group.CopiedOffset;
+import barnabas.group.CopiedOffsets;
 import barnabas.group.GroupRequest;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
@@ -106,7 +107,11 @@ public final class MirrorBrokers {
                         ? Errors.REQUEST_TIMED_OUT
                         : stored.errors().get(i);
                 if (error != Errors.NONE) {
-                    errors.put(groups.get(i).group(), error);
+                    // A group can be divided, and a higher offset in one part must not hide what another part lacks.
+                    errors.merge(
+                            groups.get(i).group(),
+                            error,
+                            (first, later) -> first == CopiedOffsets.OWN_OFFSET_IS_HIGHER ? later : first);
                 }
             }
             return stored != null;

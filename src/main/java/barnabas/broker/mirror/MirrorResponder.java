@@ -50,7 +50,7 @@ public record MirrorResponder(
 
     record Report(List<PartitionReport> partitions, Findings findings) implements BrokerService.CompressedMessage {}
 
-    /** @param isFinal whether these are the offsets of a planned promotion, which also count after it */
+    /** @param isFinal whether a planned promotion stores its offsets once more, after it has promoted the topics */
     record StoreOffsets(List<GroupOffsets> groups, boolean isFinal, ActorRef<Stored> replyTo) implements Command {}
 
     record GroupOffsets(String group, boolean isShareGroup, List<CopiedOffset> offsets) {}
@@ -144,11 +144,13 @@ public record MirrorResponder(
 
     private CompletionStage<Errors> store(MetadataImage image, GroupOffsets group, boolean isFinal) {
         PartitionId coordinator = GroupCoordinators.partitionOf(image, group.group());
-        // A late round must not set back the offsets of a promotion.
+        // A late round must not set back the offsets of a promotion. So those count only when this broker refuses
+        // rounds.
         List<CopiedOffset> offsets = group.offsets().stream()
-                .filter(offset -> isFinal || !isPromoted(image.topic(offset.topicId())))
+                .filter(offset -> isFinal == isPromoted(image.topic(offset.topicId())))
                 .toList();
         return coordinator == null
+                        || (isFinal && offsets.size() < group.offsets().size())
                 ? CompletableFuture.completedFuture(Errors.COORDINATOR_NOT_AVAILABLE)
                 : coordinators.copyOffsets(
                         coordinator, new GroupRequest.CopyOffsets(group.group(), group.isShareGroup(), offsets));

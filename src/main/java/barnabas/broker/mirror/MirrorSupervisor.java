@@ -126,15 +126,15 @@ final class MirrorSupervisor {
     /** The offsets in a topic that the source has replaced are positions in another log. */
     private static CompletionStage<Findings> copyOffsets(
             MirrorSync sync, SourceAdmin source, TopicPlan plan, List<TopicProblem> problems) {
-        return source.groups(plan.followed()::contains)
-                .thenCompose(groups -> new MirrorBrokers(sync.parts())
-                        .reports(sync.mirror().name())
-                        .thenCompose(reports -> sync.copyOffsets(groups, reports, false))
+        return new MirrorBrokers(sync.parts())
+                .reports(sync.mirror().name())
+                .thenCompose(reports -> source.groups(plan.followed()::contains).thenCompose(groups -> sync.copyOffsets(
+                                groups, reports, false)
                         .thenApply(errors -> {
                             List<String> notCopied = new ArrayList<>(groups.failures());
                             errors.forEach((group, error) -> notCopied.add(MirrorSync.explain(group, error)));
                             return new Findings(null, problems, groups.groups().size(), notCopied);
-                        }))
+                        })))
                 .exceptionally(failure -> new Findings(SourceAdmin.explain(failure), problems, 0, List.of()));
     }
 

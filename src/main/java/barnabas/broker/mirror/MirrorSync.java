@@ -2,6 +2,7 @@ package barnabas.broker.mirror;
 
 import barnabas.config.BrokerConfigLayers;
 import barnabas.controller.ControllerApi;
+import barnabas.group.CopiedOffsets;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
@@ -89,7 +90,12 @@ record MirrorSync(MirrorParts parts, ControllerApi controller, MetadataImage ima
         return new TopicProblem(topic, TopicProblem.Kind.REFUSED, "this cluster refuses it: " + reason);
     }
 
-    /** Completes with the errors of the groups whose offsets were not stored. */
+    /**
+     * Completes with the errors of the groups whose offsets were not stored.
+     *
+     * @param reports from BEFORE the groups were read
+     * @param isFinal whether the topics have been promoted meanwhile
+     */
     CompletionStage<SortedMap<String, Errors>> copyOffsets(
             SourceGroups source, MirrorReports reports, boolean isFinal) {
         Map<String, TopicImage> topics = mirrored();
@@ -103,6 +109,14 @@ record MirrorSync(MirrorParts parts, ControllerApi controller, MetadataImage ima
 
     /** Why the offsets of a group were not stored. */
     static String explain(String group, Errors error) {
+        if (error == CopiedOffsets.OWN_OFFSET_IS_LOWER) {
+            return "the group " + group
+                    + " has committed lower offsets here than at the source, and would read records again:"
+                    + " delete it here with `barnabas group delete`";
+        }
+        if (error == CopiedOffsets.OWN_OFFSET_IS_HIGHER) {
+            return "the offsets of the group " + group + " are not copied, because it has read further here";
+        }
         return "the offsets of the group " + group + " are not copied, because "
                 + switch (error) {
                     case NON_EMPTY_GROUP -> "it has members here";

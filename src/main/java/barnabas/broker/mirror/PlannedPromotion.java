@@ -1,6 +1,7 @@
 package barnabas.broker.mirror;
 
 import barnabas.controller.ControllerApi;
+import barnabas.group.CopiedOffsets;
 import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
 import barnabas.metadata.TopicImage;
@@ -8,16 +9,17 @@ import barnabas.mirror.PromotionCheck;
 import barnabas.mirror.SourceGroups;
 import barnabas.mirror.TopicPlan;
 import barnabas.mirror.TopicProblem;
-import barnabas.model.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -27,10 +29,12 @@ public final class PlannedPromotion {
      * @param waitsFor why nothing was promoted. Empty if the topics were promoted, or would be
      * @param notCopied what the operator has to know besides
      * @param failures what has gone wrong after the promotion, which is final all the same
+     * @param isUnconfirmed whether the controller was asked for the promotion, and has never answered
      */
-    public record Result(List<String> waitsFor, List<String> notCopied, List<String> failures) {}
+    public record Result(List<String> waitsFor, List<String> notCopied, List<String> failures, boolean isUnconfirmed) {}
 
     private static final Duration BATCHES_WAIT = Duration.ofSeconds(15);
+    private static final Duration STORE_WAIT = Duration.ofSeconds(5);
     private static final Duration POLL_EVERY = Duration.ofMillis(50);
 
     private final MirrorSync sync;
@@ -42,6 +46,7 @@ public final class PlannedPromotion {
     private final List<String> notCopied = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private boolean isPromoted;
+    private boolean isUnconfirmed;
 
     /**
      * @param named empty for all topics
@@ -72,6 +77,9 @@ public final class PlannedPromotion {
     /** Must be called only once. The stage never fails. */
     public CompletionStage<Result> run() {
         waitsFor.addAll(check.ofCopies());
+        if (isDryRun) {
+            notCopied.addAll(reports.findings().groupProblems());
+        }
         boolean isDone = check.topics().isEmpty() && (sync.mirror().promoted() || !named.isEmpty());
         // The command asks several times a second, so the source is left alone while its producers are seen at work.
         if (isDone || (!waitsFor.isEmpty() && !isDryRun)) {
@@ -84,20 +92,19 @@ public final class PlannedPromotion {
                         ? CompletableFuture.completedFuture(waitsFor.add(unusable.reason()))
                         : SourceAdmin.use((Source.Usable) source, parts.blocking(), this::attempt))
                 .exceptionally(failure -> isPromoted
-                        ? failures.add("it is not known whether the source has got further records: "
-                                + SourceAdmin.explain(failure))
+                        ? failures.add(
+                                "it is not known whether the source is still in use: " + SourceAdmin.explain(failure))
                         : waitsFor.add(SourceAdmin.explain(failure)))
                 .thenApply(ended -> result());
     }
 
     private Result result() {
-        return new Result(List.copyOf(waitsFor), List.copyOf(notCopied), List.copyOf(failures));
+        return new Result(List.copyOf(waitsFor), List.copyOf(notCopied), List.copyOf(failures), isUnconfirmed);
     }
 
     /** The ends come last, because a member of a group may also produce until it leaves. */
     private CompletionStage<Boolean> attempt(SourceAdmin source) {
-        Set<String> topics = check.topics().stream().map(TopicImage::name).collect(Collectors.toSet());
-        CompletionStage<SourceGroups> readGroups = source.groupsInDetail(topics::contains);
+        CompletionStage<SourceGroups> readGroups = source.groupsInDetail(topicNames()::contains);
         return sync.plan(source, Set.of())
                 .thenCompose(plan -> readGroups.thenCompose(groups -> {
                     waitsFor.addAll(PromotionCheck.ofTopics(plan, this::isToBePromoted));
@@ -117,6 +124,10 @@ public final class PlannedPromotion {
                 }));
     }
 
+    private Set<String> topicNames() {
+        return check.topics().stream().map(TopicImage::name).collect(Collectors.toSet());
+    }
+
     private boolean noteProblems(List<TopicProblem> problems) {
         return notCopied.addAll(problems.stream()
                 .filter(problem -> problem.kind() == TopicProblem.Kind.SETTING && isToBePromoted(problem.topic()))
@@ -129,7 +140,7 @@ public final class PlannedPromotion {
                 .thenCompose(problems -> {
                     noteProblems(problems);
                     waitsFor.addAll(PromotionCheck.ofProblems(problems, this::isToBePromoted));
-                    return sync.copyOffsets(groups, reports, true);
+                    return sync.copyOffsets(groups, reports, false);
                 })
                 .thenCompose(errors -> {
                     errors.forEach((group, error) ->
@@ -140,44 +151,60 @@ public final class PlannedPromotion {
 
     /** Whether the group is at work here already, so that waiting would not help. */
     private static boolean hasMoved(Errors error) {
-        return error == Errors.NON_EMPTY_GROUP || error == Errors.GROUP_ID_NOT_FOUND;
+        return error == Errors.NON_EMPTY_GROUP
+                || error == Errors.GROUP_ID_NOT_FOUND
+                || error == CopiedOffsets.OWN_OFFSET_IS_HIGHER;
     }
 
+    /** A request that got no answer may be carried out all the same, and a repetition changes nothing. */
     private CompletionStage<Boolean> promote(SourceAdmin source, SourceGroups groups) {
-        MirrorChange change = new MirrorChange.Promote(sync.mirror().name(), List.copyOf(named));
-        return sync.controller()
-                .changeMirrors(List.of(change), MirrorSync.CONTROLLER_TIMEOUT)
+        List<MirrorChange> change =
+                List.of(new MirrorChange.Promote(sync.mirror().name(), List.copyOf(named)));
+        isUnconfirmed = true;
+        return repeat(
+                        () -> sync.controller().changeMirrors(change, MirrorSync.CONTROLLER_TIMEOUT),
+                        outcomes -> outcomes.get(0).succeeded(),
+                        MirrorSync.CONTROLLER_TIMEOUT)
                 .thenCompose(outcomes -> {
-                    Outcome outcome = outcomes.get(0);
-                    if (!outcome.succeeded()) {
-                        return CompletableFuture.completedFuture(
-                                waitsFor.add("the controller has not confirmed the promotion: "
-                                        + Objects.requireNonNullElse(
-                                                outcome.message(),
-                                                outcome.error().message())));
-                    }
-                    isPromoted = true;
-                    // A round of the supervisor may have stored older offsets meanwhile. From now on, no round does.
-                    return awaitBatches(System.nanoTime() + BATCHES_WAIT.toNanos())
-                            .thenCompose(committed -> sync.copyOffsets(groups, reports, true))
-                            .thenCompose(errors -> source.ends(check.topics()))
-                            .thenApply(ends -> failures.addAll(check.offsetsBeyondReports(ends).stream()
-                                    .map(offsets ->
-                                            offsets + " have reached the source meanwhile, and may be missing here")
-                                    .toList()));
+                    isPromoted = outcomes.get(0).succeeded();
+                    isUnconfirmed = !isPromoted;
+                    return isPromoted ? finish(source, groups) : CompletableFuture.completedFuture(false);
                 });
     }
 
-    /** Completes with false at the deadline. */
-    private CompletionStage<Boolean> awaitBatches(long deadlineNanos) {
-        return new MirrorBrokers(sync.parts()).reports(sync.mirror().name()).thenCompose(now -> {
-            boolean areCommitted = new PromotionCheck(check.topics(), now.partitions()).areAllPromoted();
-            if (areCommitted || System.nanoTime() - deadlineNanos >= 0) {
-                return CompletableFuture.completedFuture(areCommitted);
-            }
-            Executor later = CompletableFuture.delayedExecutor(
-                    POLL_EVERY.toMillis(), TimeUnit.MILLISECONDS, sync.parts().blocking());
-            return CompletableFuture.completedFuture(deadlineNanos).thenComposeAsync(this::awaitBatches, later);
-        });
+    /** A round of the supervisor may have stored older offsets meanwhile. From now on, no round does. */
+    private CompletionStage<Boolean> finish(SourceAdmin source, SourceGroups groups) {
+        return repeat(
+                        () -> new MirrorBrokers(sync.parts())
+                                .reports(sync.mirror().name()),
+                        now -> new PromotionCheck(check.topics(), now.partitions()).areAllPromoted(),
+                        BATCHES_WAIT)
+                .thenCompose(promoted -> repeat(
+                        () -> sync.copyOffsets(groups, reports, true).thenApply(PlannedPromotion::notStored),
+                        List::isEmpty,
+                        STORE_WAIT))
+                .thenCompose(notStored -> {
+                    failures.addAll(notStored);
+                    return source.ends(check.topics())
+                            .thenCombine(source.groups(topicNames()::contains), (ends, groupsNow) -> {
+                                check.offsetsBeyondReports(ends)
+                                        .forEach(offsets -> failures.add(offsets
+                                                + " have reached the source meanwhile, and may be missing here"));
+                                return failures.addAll(PromotionCheck.groupsThatWentOn(groups, groupsNow));
+                            });
+                });
+    }
+
+    private static List<String> notStored(Map<String, Errors> errors) {
+        return errors.entrySet().stream()
+                .filter(group -> !hasMoved(group.getValue()))
+                .map(group -> MirrorSync.explain(group.getKey(), group.getValue()))
+                .toList();
+    }
+
+    private <T> CompletionStage<T> repeat(Supplier<CompletionStage<T>> step, Predicate<T> isDone, Duration atMost) {
+        Executor afterPause = CompletableFuture.delayedExecutor(
+                POLL_EVERY.toMillis(), TimeUnit.MILLISECONDS, sync.parts().blocking());
+        return Stages.repeat(step, isDone, System.nanoTime() + atMost.toNanos(), afterPause);
     }
 }

@@ -95,10 +95,10 @@ final class MirrorPromoteCommand extends Subcommand {
         awaitPromotionBatches();
         if (!promotion.failures().isEmpty()) {
             throw CommandFailure.failed("The topics are promoted, but " + PromotionText.inOneLine(promotion.failures())
-                    + ". Stop the producers that still write to the source, and copy their last records yourself.");
+                    + ". Stop what still uses the source. Then copy its last records, or set its offsets, yourself.");
         }
         if (!format.isJson()) {
-            terminal.print("Promoted. Applications can start on this cluster now.\n");
+            terminal.print(PromotionText.ofSuccess(promotion));
         }
         return 0;
     }

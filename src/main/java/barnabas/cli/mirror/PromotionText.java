@@ -1,8 +1,10 @@
 package barnabas.cli.mirror;
 
 import barnabas.events.Printable;
+import barnabas.management.mirrors.MirrorViews;
 import barnabas.management.mirrors.MirrorViews.Promotion;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +31,16 @@ final class PromotionText {
     static String of(Promotion promotion, boolean isForced) {
         return (isForced ? MirrorText.table(promotion.partitions()) + "\n" + FORCED : "")
                 + list("Not copied:", promotion.notCopied());
+    }
+
+    static String ofSuccess(Promotion promotion) {
+        boolean wasPromoted = !promotion.partitions().isEmpty()
+                && promotion.partitions().stream()
+                        .map(MirrorViews.MirrorPartition::state)
+                        .allMatch(Set.of(MirrorViews.PROMOTING, MirrorViews.PROMOTED)::contains);
+        return wasPromoted
+                ? "The topics were promoted before, so they were not compared with the source now.\n"
+                : "Promoted. Applications can start on this cluster now.\n";
     }
 
     static String ofDryRun(Promotion promotion, boolean isForced) {

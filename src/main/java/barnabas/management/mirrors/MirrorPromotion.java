@@ -21,7 +21,8 @@ import java.util.concurrent.CompletionStage;
 
 /** Promotes topics of a mirror, by force (rule Y20) or if nothing would be lost (rule Y19). */
 record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorImage mirror, PromotionRequest asked) {
-    private static final PlannedPromotion.Result FORCED = new PlannedPromotion.Result(List.of(), List.of(), List.of());
+    private static final PlannedPromotion.Result FORCED =
+            new PlannedPromotion.Result(List.of(), List.of(), List.of(), false);
 
     CompletionStage<HttpResponse> promote(HttpRequest request) {
         requireKnownTopics();
@@ -65,6 +66,12 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
     }
 
     private HttpResponse response(List<MirrorPartition> before, PlannedPromotion.Result result) {
+        if (result.isUnconfirmed()) {
+            throw new Refusal(
+                    StatusCodes.SERVICE_UNAVAILABLE,
+                    "The controller has not confirmed the promotion, which may still take effect. Keep the applications"
+                            + " stopped, and repeat the request.");
+        }
         HttpResponse response = Json.ok(new MirrorViews.Promotion(
                 mirror.name(), before, result.waitsFor(), result.notCopied(), result.failures()));
         return result.waitsFor().isEmpty() || asked.dryRun()

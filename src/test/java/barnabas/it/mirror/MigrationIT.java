@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Moves running applications from a secured Apache Kafka with the steps of {@code docs/operating/migrate.md}: a producer,
- * groups of both protocols and of librdkafka, a share group, and Kafka Streams with its state.
+ * groups of both protocols and of librdkafka, share groups, and Kafka Streams with its state.
  */
 @Tag("cluster")
 @Timeout(300)
@@ -80,9 +80,12 @@ class MigrationIT {
                     WordCount.start(source.bootstrap(), folder.resolve("state"), "exactly_once_v2")) {
                 words.write(100);
                 Sources.write(source, JOBS, 10, Map.of());
-                source.configureGroup("workers", Map.of("share.auto.offset.reset", "earliest"));
-                assertThat(work(source, 10)).hasSize(10);
+                for (String group : List.of("behind", "level")) {
+                    source.configureGroup(group, Map.of("share.auto.offset.reset", "earliest"));
+                }
+                work(source, "behind", 9);
                 Sources.write(source, JOBS, 5, Map.of());
+                work(source, "level", 14);
 
                 run(block("sh", 0));
                 byLibrdkafka.addAll(readWithLibrdkafka(source));
@@ -104,7 +107,10 @@ class MigrationIT {
 
             application.startWriting(cluster.clients());
             application.startReading(cluster.clients());
-            assertThat(work(cluster, 5)).containsExactly(10L, 11L, 12L, 13L, 14L);
+            // The promotion has taken the offset 15.
+            Sources.write(cluster, JOBS, 1, Map.of());
+            assertThat(work(cluster, "level", 16)).containsExactly(16L);
+            assertThat(work(cluster, "behind", 16)).endsWith(10L, 11L, 12L, 13L, 14L, 16L);
             WordCount moved = words.movedTo(cluster.clients());
             try (KafkaStreams streams =
                     WordCount.start(cluster.bootstrap(), folder.resolve("state"), "exactly_once_v2")) {
@@ -126,14 +132,14 @@ class MigrationIT {
         run(block("sh", 3));
     }
 
-    /** Finishes at least so many jobs of the share group, and returns their offsets. */
-    private static List<Long> work(Cluster on, int count) {
+    /** Finishes the jobs of a share group up to this offset, and returns their offsets. */
+    private static List<Long> work(Cluster on, String group, long last) {
         List<Long> offsets = new ArrayList<>();
-        try (var worker = on.clients().shareConsumer(Map.of("group.id", "workers"))) {
+        try (var worker = on.clients().shareConsumer(Map.of("group.id", group))) {
             worker.subscribe(List.of(JOBS));
             await().pollInSameThread().until(() -> {
                 worker.poll(Duration.ofMillis(100)).forEach(record -> offsets.add(record.offset()));
-                return offsets.size() >= count;
+                return offsets.contains(last);
             });
             worker.commitSync();
         }

@@ -191,12 +191,6 @@ class MirrorIT {
                 .hasMessageContaining("the mirror 'old'");
         assertThatThrownBy(() -> cluster.configureTopic(PLAIN, Map.of("retention.ms", "1")))
                 .hasMessageContaining("the mirror 'old'");
-        assertThatThrownBy(() -> cluster.admin()
-                        .alterPartitionReassignments(
-                                Map.of(FIRST, Optional.of(new NewPartitionReassignment(List.of(1, 2)))))
-                        .all()
-                        .get())
-                .hasMessageContaining("stay until its promotion");
         assertThat(CommandRun.of("topic empty plain --bootstrap " + cluster.bootstrap())
                         .err())
                 .contains("is the copy of a mirror");

@@ -2,11 +2,14 @@ package barnabas.it.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import barnabas.cli.CommandRun;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
 import barnabas.management.mirrors.MirrorViews;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +87,21 @@ class PlannedPromotionIT {
         mirror.run("promote", "").succeeded();
 
         assertThat(readRest("early")).containsExactly(10L, 11L);
+    }
+
+    @Test
+    void aGroupThatWasOnlyTriedHereHoldsUpThePromotionUntilItIsDeleted() throws Exception {
+        TestMirror mirror = mirrorOf("tried");
+        commit(cluster, "tried", 2);
+        commit(source, "tried", 8);
+
+        assertThat(mirror.run("promote", "--timeout 2s").err()).contains("has committed lower offsets here");
+        CommandRun.of("group delete tried --bootstrap " + cluster.bootstrap())
+                .succeeded();
+        mirror.run("promote", "").succeeded();
+
+        assertThat(readRest("tried")).containsExactly(8L, 9L);
+        assertThat(mirror.run("promote", "").succeeded()).contains("were promoted before");
     }
 
     private List<Long> readRest(String topic) {
@@ -176,15 +194,25 @@ class PlannedPromotionIT {
     }
 
     @Test
-    void aFullDiskAndTheThrottlePauseTheCopy() throws Exception {
-        TestMirror mirror = mirrorOf("paused");
-        cluster.configureAllBrokers(Map.of("barnabas.balance.disk-limit", "0.0001"));
+    void aFullDiskPausesTheCopy() throws Exception {
+        FileStore disk = Files.getFileStore(cluster.node(1).dataDir());
+        assumeTrue(disk.getUsableSpace() < 0.85 * disk.getTotalSpace(), "no limit is low enough for an empty disk");
+        TestMirror mirror = mirrorOf("full");
+        cluster.configureAllBrokers(Map.of("barnabas.balance.disk-limit", "0.1"));
         try {
-            mirror.awaitState("paused", MirrorViews.WAITING, "fuller than barnabas.balance.disk-limit");
-            assertThat(mirror.run("set", "--throttle 0").succeeded()).contains("It is paused");
+            mirror.awaitState("full", MirrorViews.WAITING, "fuller than barnabas.balance.disk-limit");
         } finally {
             cluster.configureAllBrokers(Map.of("barnabas.balance.disk-limit", "0.85"));
         }
+        Sources.write(source, "full", 1, Map.of());
+        mirror.awaitLevel(source, "full");
+    }
+
+    @Test
+    void theThrottlePausesAndSlowsTheCopy() throws Exception {
+        TestMirror mirror = mirrorOf("paused");
+
+        assertThat(mirror.run("set", "--throttle 0").succeeded()).contains("It is paused");
         mirror.awaitState("paused", MirrorViews.WAITING, "paused with --throttle 0");
         await("the last fetch has ended")
                 .until(() -> mirror.partitions("paused").get(0).lagSeconds() > 2);
