@@ -315,3 +315,42 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, topic: logs }
             exp_annotations: { summary: "Records of logs are missing or damaged in the store." }
+  - interval: 1m
+    input_series:
+      - series: barnabas_mirror_lag_seconds{job="barnabas",instance="one",mirror="main",topic="orders"}
+        values: "0+60x10"
+      - series: barnabas_mirror_groups_age_seconds{job="barnabas",instance="one",mirror="main"}
+        values: "0+60x10"
+      - series: barnabas_mirror_partitions{job="barnabas",instance="one",mirror="main",topic="orders",state="stopped"}
+        values: "0 2x10"
+      - series: barnabas_mirror_partitions{job="barnabas",instance="one",mirror="main",topic="orders",state="waiting"}
+        values: "0 3x10"
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: BarnabasMirrorLags
+      - eval_time: 5m
+        alertname: BarnabasMirrorLags
+        exp_alerts:
+          - exp_labels: { severity: warning, mirror: main }
+            exp_annotations: { summary: "A forced promotion of the mirror main would lose the records of 5m 0s." }
+      - eval_time: 3m
+        alertname: BarnabasMirrorGroupsLag
+      - eval_time: 5m
+        alertname: BarnabasMirrorGroupsLag
+        exp_alerts:
+          - exp_labels: { severity: warning, mirror: main }
+            exp_annotations: { summary: "The mirror main does not copy the offsets of all groups." }
+      - eval_time: 1m
+        alertname: BarnabasMirrorStopped
+      - eval_time: 3m
+        alertname: BarnabasMirrorStopped
+        exp_alerts:
+          - exp_labels: { severity: critical, mirror: main, topic: orders }
+            exp_annotations: { summary: "The mirror main no longer copies 2 partitions of orders." }
+      - eval_time: 5m
+        alertname: BarnabasMirrorWaits
+      - eval_time: 7m
+        alertname: BarnabasMirrorWaits
+        exp_alerts:
+          - exp_labels: { severity: warning, mirror: main }
+            exp_annotations: { summary: "3 partitions of the mirror main wait." }

@@ -173,6 +173,34 @@ groups:
         annotations:
           summary: "Records of {{ $labels.topic }} are missing or damaged in the store."
 
+      - alert: BarnabasMirrorLags
+        expr: max by (mirror) (barnabas_mirror_lag_seconds{job="barnabas"}) > 60
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "A forced promotion of the mirror {{ $labels.mirror }} would lose the records of {{ $value | humanizeDuration }}."
+
+      - alert: BarnabasMirrorStopped
+        expr: sum by (mirror, topic) (barnabas_mirror_partitions{job="barnabas",state="stopped"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The mirror {{ $labels.mirror }} no longer copies {{ $value }} partitions of {{ $labels.topic }}."
+
+      - alert: BarnabasMirrorWaits
+        expr: sum by (mirror) (barnabas_mirror_partitions{job="barnabas",state=~"waiting|promoting"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} partitions of the mirror {{ $labels.mirror }} wait."
+
+      - alert: BarnabasMirrorGroupsLag
+        expr: max by (mirror) (barnabas_mirror_groups_age_seconds{job="barnabas"}) > 60
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The mirror {{ $labels.mirror }} does not copy the offsets of all groups."
+
       - alert: BarnabasRequestsFail
         expr: sum by (instance, api) (rate(barnabas_requests_failed_total{job="barnabas"}[5m])) > 0
         for: 5m

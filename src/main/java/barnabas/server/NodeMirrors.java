@@ -9,6 +9,7 @@ import barnabas.broker.mirror.SourceFiles;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.management.http.Subject;
+import barnabas.management.mirrors.LocalMirrors;
 import barnabas.management.mirrors.MirrorsApi;
 import barnabas.server.config.NodeConfig;
 import java.time.Duration;
@@ -39,6 +40,10 @@ final class NodeMirrors implements Capability {
                 core.clock(),
                 core.blocking());
         this.running = new RunningMirrors(parts);
+    }
+
+    LocalMirrors local() {
+        return new LocalMirrors(parts, running);
     }
 
     @Override

@@ -22,7 +22,8 @@ record NodeMonitoring(
         NodeCoordinators coordinators,
         NodeQueues queues,
         NodeTiering tiering,
-        NodeBalancing balancing)
+        NodeBalancing balancing,
+        NodeMirrors mirrors)
         implements Capability {
     @Override
     public List<Subject> subjects() {
@@ -61,6 +62,7 @@ record NodeMonitoring(
                 core.meters(),
                 core.storage().flushLog().counters(),
                 tiering.upkeep()::health,
+                mirrors.local()::describe,
                 topic -> settings.of(topic).minInsyncReplicas(),
                 core.config().transactions().settings().timeoutMax(),
                 readiness::isReady,

@@ -160,15 +160,16 @@ final class NodeParts {
                 storage.events(),
                 config.security().tokens());
         NodeSchemas schemas = new NodeSchemas(core, visitors);
+        NodeMirrors mirrors = new NodeMirrors(core, coordinators.groups());
         this.capabilities = List.of(
                 coordinators,
                 queues,
                 tiering,
                 balancing,
                 schemas,
-                new NodeMirrors(core, coordinators.groups()),
+                mirrors,
                 new NodeTopics(core, balancing, schemas, produceGate),
-                new NodeMonitoring(core, readiness, settings, coordinators, queues, tiering, balancing));
+                new NodeMonitoring(core, readiness, settings, coordinators, queues, tiering, balancing, mirrors));
         this.coordinatorKinds = new CoordinatorKinds(
                 coordinatedTopics().stream()
                         .collect(Collectors.toUnmodifiableMap(CoordinatedTopic::name, CoordinatedTopic::stateMachine)),

@@ -6,6 +6,7 @@ import barnabas.testkit.process.LocalBroker;
 import barnabas.testkit.process.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -182,6 +183,56 @@ public final class BarnabasCluster implements AutoCloseable {
             throw new IllegalArgumentException("There is no partition " + name + ".");
         }
         return brokers.get(id - 1);
+    }
+
+    /**
+     * Begins to copy topics of another cluster with the same offsets, and the offsets of its groups. The copies appear a moment
+     * later, and are read-only until their promotion.
+     *
+     * @param name letters, digits, {@code -} and {@code _}
+     * @param bootstrapServers of Apache Kafka or of another Barnabas, without TLS and SASL
+     * @param topics a regular expression for the whole names, such as {@code orders|payments}
+     * @throws IllegalArgumentException with the broker's message if it refuses, for example because the source is silent
+     */
+    public void mirror(String name, String bootstrapServers, String topics) {
+        MirrorRequests requests = mirrorRequests(name);
+        try {
+            for (Broker broker : brokers) {
+                Path sources = Files.createDirectories(broker.process().folder().resolve("mirrors"));
+                Files.writeString(sources.resolve(name + ".properties"), "bootstrap.servers=" + bootstrapServers);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("The file of the mirror '" + name + "' cannot be written.", e);
+        }
+        requests.create(name, topics);
+    }
+
+    /**
+     * Waits until the source of a mirror is no longer in use and all is copied, and makes the copies ordinary topics.
+     *
+     * @throws IllegalArgumentException if there is no such mirror
+     * @throws IllegalStateException if the source is still in use after a minute, or does not answer
+     */
+    public void promote(String mirror) {
+        mirrorRequests(mirror).promote(mirror, false);
+    }
+
+    /**
+     * Makes the copies of a mirror ordinary topics at once, as after a disaster. What was not copied is lost.
+     *
+     * @throws IllegalArgumentException if there is no such mirror
+     */
+    public void promoteByForce(String mirror) {
+        mirrorRequests(mirror).promote(mirror, true);
+    }
+
+    /** The name becomes part of a file's path and of a URL. */
+    private MirrorRequests mirrorRequests(String mirror) {
+        if (!mirror.matches("[\\w-]+")) {
+            throw new IllegalArgumentException(
+                    "A mirror's name has only letters, digits, - and _, unlike '" + mirror + "'.");
+        }
+        return new MirrorRequests(requireMajority().get(0).management());
     }
 
     /**

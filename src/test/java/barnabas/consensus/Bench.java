@@ -21,9 +21,9 @@ final class Bench {
     long diskAnswers;
     Output last;
 
-    private Bench(RestoredState opened) {
+    private Bench(RestoredState opened, Rules rules) {
         links.watchedSinceMs = nowMs;
-        replica = new RaftNode(opened, Settings.DEFAULT);
+        replica = new RaftNode(opened, Settings.DEFAULT, rules);
     }
 
     static ReplicaId replica(int broker) {
@@ -32,6 +32,10 @@ final class Bench {
 
     /** Opens replica 1. Its log has one batch of ten records for each given epoch, and is committed up to an offset. */
     static Bench open(Membership membership, LogIntegrity integrity, long committed, int... epochs) {
+        return open(new Rules(), membership, integrity, committed, epochs);
+    }
+
+    static Bench open(Rules rules, Membership membership, LogIntegrity integrity, long committed, int... epochs) {
         TreeMap<Long, Integer> starts = new TreeMap<>();
         for (int i = 0; i < epochs.length; i++) {
             if (i == 0 || epochs[i] != epochs[i - 1]) {
@@ -39,16 +43,18 @@ final class Bench {
             }
         }
         int last = Arrays.stream(epochs).max().orElse(0);
-        return new Bench(new RestoredState(
-                ONE,
-                new HardState(last, null, Starts.ZERO),
-                Position.START,
-                epochs.length * 10L,
-                starts,
-                committed,
-                membership,
-                new TreeMap<>(),
-                integrity));
+        return new Bench(
+                new RestoredState(
+                        ONE,
+                        new HardState(last, null, Starts.ZERO),
+                        Position.START,
+                        epochs.length * 10L,
+                        starts,
+                        committed,
+                        membership,
+                        new TreeMap<>(),
+                        integrity),
+                rules);
     }
 
     /** One of three voters. It may vote, because its first second has passed, and it is connected to the others. */

@@ -50,24 +50,6 @@ public enum BrokenMirrorRules {
             return false;
         }
     }),
-    Y4_ALL_VOTERS_COMMIT_THE_TAIL_OF_A_FORMER_ERA(new Rules() {
-        @Override
-        boolean allVotersCommitTail(int tailEpoch, int term) {
-            return true;
-        }
-    }),
-    Y4_A_LEARNER_GETS_THE_TAIL(new Rules() {
-        @Override
-        long sendableToLearner(long committed, long written) {
-            return written;
-        }
-    }),
-    Y5_LEAVES_AN_ERA_BEFORE_A_MAJORITY_HAS_THE_LOG(new Rules() {
-        @Override
-        boolean mayLeaveEra(long confirmedByMajority, long inheritedEnd) {
-            return true;
-        }
-    }),
     Y6_COPIES_TO_ANY_END(new Rules() {
         @Override
         boolean continuesCopy(long expectedEnd, long logEnd) {

@@ -236,6 +236,7 @@ public final class TestNode implements AutoCloseable {
                         meters,
                         new FlushCounters(() -> 0),
                         store,
+                        () -> CompletableFuture.completedFuture(List.of()),
                         topic -> 1,
                         Duration.ofMinutes(15),
                         () -> serving,

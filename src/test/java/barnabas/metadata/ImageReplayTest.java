@@ -86,6 +86,11 @@ class ImageReplayTest {
             mirrored(2, "old"),
             mirrored(3, "older"),
             new MetadataRecord.CopyStopped(new Uuid(8, 1), 1, "the source has deleted the topic"),
+            new MetadataRecord.EraBegun(
+                    new Uuid(8, 1),
+                    1,
+                    Eras.firstEpochAfter(Eras.FIRST_MIRRORED),
+                    List.of(new PartitionImage.Founder(new BrokerId(2), new Uuid(7, 2)))),
             new MetadataRecord.TopicsPromoted(List.of(new Uuid(8, 2), new Uuid(8, 3))),
             new MetadataRecord.MirrorDeleted("older"),
             new TopicDeleted(GONE));

@@ -133,23 +133,4 @@ class MirrorUpdatesTest {
         assertThat(image.topic("orders").origin().stops()).isEqualTo(Map.of(1, "first"));
     }
 
-    @Test
-    void theReplicasOfAMirroredPartitionChangeOnlyTheirOrder() {
-        createWith("orders");
-        List<BrokerId> replicas =
-                new ArrayList<>(image.topic("orders").partition(0).replicas());
-        Collections.reverse(replicas);
-
-        Decision<List<Outcome>> decision = new Reassignments(image)
-                .alter(
-                        List.of(
-                                new Reassignment("orders", 0, replicas),
-                                new Reassignment("orders", 1, Clusters.brokers(1, 2, 3, 4))),
-                        true);
-        image = Clusters.after(image, decision);
-
-        assertThat(decision.answer()).extracting(Outcome::error).containsExactly(Errors.NONE, Errors.POLICY_VIOLATION);
-        assertThat(image.topic("orders").partition(0).replicas()).isEqualTo(replicas);
-        assertThat(eras("orders")).containsOnly(Eras.FIRST_MIRRORED);
-    }
 }

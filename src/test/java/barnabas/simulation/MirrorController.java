@@ -11,22 +11,13 @@ import java.util.stream.Stream;
 
 /** The eras of a simulated mirror. Requests reach the controller late, and its metadata reach the brokers late. */
 final class MirrorController {
-    /** Each constant but the first makes the controller break rule Y5. */
-    enum Flaw {
-        NONE,
-        ACCEPTS_A_REQUEST_OF_A_FORMER_ERA,
-        CHANGES_ALL_VOTERS_AT_ONCE
-    }
-
     private final World world;
     private final ReplicaSet replicaSet;
-    private final Flaw flaw;
     private final List<Input.Era> eras = new ArrayList<>();
 
-    MirrorController(World world, ReplicaSet replicaSet, Membership voters, Flaw flaw) {
+    MirrorController(World world, ReplicaSet replicaSet, Membership voters) {
         this.world = world;
         this.replicaSet = replicaSet;
-        this.flaw = flaw;
         eras.add(new Input.Era(Eras.FIRST_MIRRORED, voters));
     }
 
@@ -51,8 +42,7 @@ final class MirrorController {
      * unless the partition has to recover.
      */
     private void decide(int leaderEpoch, Membership voters) {
-        boolean isCurrent =
-                Eras.areInOneEra(leaderEpoch, newest().firstEpoch()) || flaw == Flaw.ACCEPTS_A_REQUEST_OF_A_FORMER_ERA;
+        boolean isCurrent = Eras.areInOneEra(leaderEpoch, newest().firstEpoch());
         List<ReplicaId> differing = Stream.concat(voters.voters().stream(), newest().voters().voters().stream())
                 .filter(voter -> voters.contains(voter) != newest().voters().contains(voter))
                 .toList();
@@ -62,9 +52,7 @@ final class MirrorController {
         boolean followsTarget =
                 voters.contains(differing.get(0)) == replicaSet.target().contains(differing.get(0));
         if (followsTarget || !(replicaSet.faults().over() || replicaSet.faults().hasLostDisks())) {
-            begin(
-                    Eras.firstEpochAfter(newest().firstEpoch()),
-                    flaw == Flaw.CHANGES_ALL_VOTERS_AT_ONCE ? new Membership(replicaSet.target()) : voters);
+            begin(Eras.firstEpochAfter(newest().firstEpoch()), voters);
         }
     }
 

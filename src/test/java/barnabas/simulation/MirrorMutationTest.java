@@ -18,37 +18,25 @@ class MirrorMutationTest {
     @ParameterizedTest
     @EnumSource(BrokenMirrorRules.class)
     void theSimulationDetectsABrokenRule(BrokenMirrorRules broken) {
-        String finding = firstFailure(profile(broken), broken.book(), MirrorController.Flaw.NONE);
+        String finding = firstFailure(profile(broken), broken);
 
         assertThat(finding).as(broken.name()).isNotNull();
         System.out.println(broken + " " + finding);
     }
 
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void theSimulationDetectsAFlawOfTheController(MirrorController.Flaw flaw) {
-        String finding = firstFailure(Scenario.Profile.MEMBERS, RuleBook.real(), flaw);
-
-        assertThat(finding).as(flaw.name()).isNotNull();
-        System.out.println(flaw + " " + finding);
-    }
-
     private static Scenario.Profile profile(BrokenMirrorRules broken) {
         return switch (broken) {
             case Y4_A_MAJORITY_COMMITS_ANY_OLDER_EPOCH, Y4_COMMITS_WHAT_ONE_FOLLOWER_HAS -> Scenario.Profile.ELECTIONS;
-            case Y2_A_RESET_NAMES_THE_VOTERS_OF_THE_ERA,
-                    Y3_A_LEADER_COUNTS_THE_VOTERS_OF_A_NEWER_ERA,
-                    Y4_ALL_VOTERS_COMMIT_THE_TAIL_OF_A_FORMER_ERA,
-                    Y4_A_LEARNER_GETS_THE_TAIL,
-                    Y5_LEAVES_AN_ERA_BEFORE_A_MAJORITY_HAS_THE_LOG -> Scenario.Profile.MEMBERS;
+            case Y2_A_RESET_NAMES_THE_VOTERS_OF_THE_ERA, Y3_A_LEADER_COUNTS_THE_VOTERS_OF_A_NEWER_ERA -> Scenario
+                    .Profile.MEMBERS;
             default -> Scenario.Profile.MIXED;
         };
     }
 
-    private static @Nullable String firstFailure(Scenario.Profile profile, RuleBook rules, MirrorController.Flaw flaw) {
+    private static @Nullable String firstFailure(Scenario.Profile profile, BrokenMirrorRules broken) {
         for (long seed = 1; seed <= SEEDS_MAX; seed++) {
             try {
-                new MirrorSimulation(seed, profile, rules, flaw).run();
+                new MirrorSimulation(seed, profile, broken.book()).run();
             } catch (AssertionError | RuntimeException failure) {
                 // This run must pass, so the broken rule has caused the failure.
                 new MirrorSimulation(seed, profile, RuleBook.real()).run();

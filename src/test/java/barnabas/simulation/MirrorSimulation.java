@@ -29,13 +29,9 @@ final class MirrorSimulation {
 
     /** @param profile null lets the seed choose one */
     MirrorSimulation(long seed, Scenario.Profile profile, RuleBook rules) {
-        this(seed, profile, rules, MirrorController.Flaw.NONE);
-    }
-
-    MirrorSimulation(long seed, Scenario.Profile profile, RuleBook rules, MirrorController.Flaw flaw) {
         this.world = new World(seed);
         this.scenario = profile == null ? Scenario.of(world) : Scenario.of(world, profile);
-        this.replicaSet = ReplicaSet.mirrored(world, scenario, rules, flaw);
+        this.replicaSet = ReplicaSet.mirrored(world, scenario, rules);
         this.simulation = new Simulation(world, scenario, replicaSet);
         this.mirror = replicaSet.mirror().orElseThrow();
         this.controller = mirror.controller();

@@ -27,16 +27,14 @@ final class ReplicaSet {
     private long directories;
 
     ReplicaSet(World world, Scenario scenario, RuleBook rules, Flaw flaw) {
-        this(world, scenario, rules, flaw, Optional.empty());
+        this(world, scenario, rules, flaw, false);
     }
 
-    static ReplicaSet mirrored(World world, Scenario scenario, RuleBook rules, MirrorController.Flaw flaw) {
-        return new ReplicaSet(world, scenario, rules, Flaw.NONE, Optional.of(flaw));
+    static ReplicaSet mirrored(World world, Scenario scenario, RuleBook rules) {
+        return new ReplicaSet(world, scenario, rules, Flaw.NONE, true);
     }
 
-    /** @param ofController empty unless the partition is mirrored */
-    private ReplicaSet(
-            World world, Scenario scenario, RuleBook rules, Flaw flaw, Optional<MirrorController.Flaw> ofController) {
+    private ReplicaSet(World world, Scenario scenario, RuleBook rules, Flaw flaw, boolean isMirrored) {
         this.world = world;
         this.scenario = scenario;
         this.rules = rules;
@@ -49,9 +47,10 @@ final class ReplicaSet {
             all.add(newReplica(id));
         }
         target = List.copyOf(all.subList(0, scenario.voters()));
-        created = ofController.isPresent() ? Membership.NONE : new Membership(target);
-        mirror = ofController.map(
-                its -> new Mirror(world, this, new MirrorController(world, this, new Membership(target), its)));
+        created = isMirrored ? Membership.NONE : new Membership(target);
+        mirror = isMirrored
+                ? Optional.of(new Mirror(world, this, new MirrorController(world, this, new Membership(target))))
+                : Optional.empty();
         for (int id = 0; id < nodes.length; id++) {
             nodes[id] = new Node(id, world, this, new Disk(all.get(id), created), flaw);
         }

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies the records of one mirror into the partitions that this broker leads (rule Y6). It runs in an actor of the client,
- * together with its connections. Only {@link #start}, {@link #statuses} and {@link #stop} may be called from outside.
+ * together with its connections. Only {@link #start}, {@link #statuses}, {@link #bytesByTopic} and {@link #stop} may be called from outside.
  */
 final class Copier implements ClientActor.Client, Fetcher.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
@@ -60,6 +61,8 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
     private final Throttle throttle = new Throttle();
     private final FullDisks fullDisks;
     private final Map<TopicPartition, PartitionCopier> partitions = new HashMap<>();
+    private final Map<String, Long> bytesByTopic = new ConcurrentHashMap<>();
+
     private MetadataImage image = MetadataImage.EMPTY;
 
     /** The partitions of {@link #image} that are to be copied, and have a replica on this broker. */
@@ -101,6 +104,10 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
 
     private CopyStatus status(PartitionCopier partition) {
         return pause == null ? partition.status() : partition.status().waitingFor(pause);
+    }
+
+    Map<String, Long> bytesByTopic() {
+        return Map.copyOf(bytesByTopic);
     }
 
     void stop() {
@@ -168,6 +175,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
             return;
         }
         image = newest;
+        bytesByTopic.keySet().removeIf(topic -> image.topic(topic) == null);
         hosted = new HashMap<>();
         replicaBrokers = new HashSet<>();
         for (TopicImage topic : image.topicsOf(mirror)) {
@@ -251,6 +259,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         byte[] bytes = response.batches().array();
         memory.hold(bytes);
         throttle.onFetched(chunk.bytes());
+        bytesByTopic.merge(partition.topic(), (long) chunk.bytes(), Long::sum);
         copier(partition).onResponse(response, () -> {
             memory.release(bytes);
             fetcher.release(chunk);

@@ -45,7 +45,7 @@ public final class MirrorBrokers {
     public CompletionStage<MirrorReports> reports(String mirror) {
         return service.<MirrorResponder.Report>askAll(
                         cluster.registered(), replyTo -> new MirrorResponder.Describe(mirror, replyTo))
-                .thenApply(MirrorReports::of);
+                .thenApply(answers -> MirrorReports.of(answers.received(), answers.silent()));
     }
 
     /** Why the first broker that cannot use the source's file cannot. A broker that is down says so when it leads. */

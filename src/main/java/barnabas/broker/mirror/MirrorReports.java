@@ -1,11 +1,11 @@
 package barnabas.broker.mirror;
 
-import barnabas.broker.Answers;
 import barnabas.mirror.PartitionReport;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -14,12 +14,17 @@ import java.util.function.BinaryOperator;
  * What the brokers say about a mirror.
  *
  * @param partitions those that have a leader which has answered
+ * @param fileFaults a sentence for each broker that cannot use the source's file
  */
-public record MirrorReports(Map<TopicPartition, PartitionReport> partitions, Findings findings, Set<BrokerId> silent) {
-    static MirrorReports of(Answers<MirrorResponder.Report> answers) {
+public record MirrorReports(
+        Map<TopicPartition, PartitionReport> partitions,
+        Findings findings,
+        List<String> fileFaults,
+        Set<BrokerId> silent) {
+    static MirrorReports of(Map<BrokerId, MirrorResponder.Report> answers, Set<BrokerId> silent) {
         Map<TopicPartition, PartitionReport> partitions = new HashMap<>();
         Findings findings = Findings.NONE;
-        for (MirrorResponder.Report report : answers.received().values()) {
+        for (MirrorResponder.Report report : answers.values()) {
             // Around an election, two brokers can report the same partition.
             report.partitions()
                     .forEach(each -> partitions.merge(
@@ -28,6 +33,11 @@ public record MirrorReports(Map<TopicPartition, PartitionReport> partitions, Fin
                             BinaryOperator.maxBy(Comparator.comparingInt(PartitionReport::leaderEpoch))));
             findings = report.findings().equals(Findings.NONE) ? findings : report.findings();
         }
-        return new MirrorReports(partitions, findings, answers.silent());
+        List<String> fileFaults = answers.entrySet().stream()
+                .filter(answer -> answer.getValue().fileFault() != null)
+                .map(answer -> "On broker " + answer.getKey() + ", "
+                        + answer.getValue().fileFault())
+                .toList();
+        return new MirrorReports(partitions, findings, fileFaults, silent);
     }
 }

@@ -10,19 +10,11 @@ import barnabas.group.CopiedOffset;
 import barnabas.group.GroupRequest;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
-import barnabas.mirror.CopyStatus;
 import barnabas.mirror.PartitionReport;
-import barnabas.model.BrokerId;
-import barnabas.model.Eras;
 import barnabas.model.PartitionId;
-import barnabas.partition.Replica;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +23,6 @@ public record MirrorResponder(
         MirrorParts parts, RunningMirrors running, GroupCoordinators coordinators, DiskSpace disk) {
     /** Requests and answers may be large, so this name is among the {@code large-message-destinations}. */
     public static final String NAME = "mirrors";
-
-    private static final long REPLICA_ANSWER_MS = 2_000;
 
     sealed interface Command extends BrokerService.Message {}
 
@@ -48,7 +38,9 @@ public record MirrorResponder(
 
     record Describe(String mirror, ActorRef<Report> replyTo) implements Command {}
 
-    record Report(List<PartitionReport> partitions, Findings findings) implements BrokerService.CompressedMessage {}
+    /** @param fileFault why this broker cannot use the source's file; null if it can */
+    record Report(List<PartitionReport> partitions, Findings findings, @Nullable String fileFault)
+            implements BrokerService.CompressedMessage {}
 
     /** @param isFinal whether a planned promotion stores its offsets once more, after it has promoted the topics */
     record StoreOffsets(List<GroupOffsets> groups, boolean isFinal, ActorRef<Stored> replyTo) implements Command {}
@@ -62,7 +54,9 @@ public record MirrorResponder(
         return Behaviors.receive(Command.class)
                 .onMessage(CheckFile.class, check -> answer(check.replyTo(), checkFile(check.mirror())))
                 .onMessage(MeasureDisk.class, measure -> answer(measure.replyTo(), measureDisk()))
-                .onMessage(Describe.class, describe -> answer(describe.replyTo(), describe(describe.mirror())))
+                .onMessage(
+                        Describe.class,
+                        describe -> answer(describe.replyTo(), new LocalReports(parts, running).of(describe.mirror())))
                 .onMessage(StoreOffsets.class, store -> answer(store.replyTo(), store(store)))
                 .build();
     }
@@ -82,56 +76,6 @@ public record MirrorResponder(
         return disk.read()
                 .thenApply(space -> new DiskUse(space.map(known -> 1 - (double) known.freeBytes() / known.sizeBytes())
                         .orElse(0.0)));
-    }
-
-    private CompletionStage<Report> describe(String mirror) {
-        return running.statuses(mirror)
-                .thenComposeAsync(statuses -> led(mirror, statuses), parts.blocking())
-                .thenApply(led -> new Report(led, running.findings(mirror)));
-    }
-
-    private CompletionStage<List<PartitionReport>> led(String mirror, Map<PartitionId, CopyStatus> statuses) {
-        List<CompletionStage<PartitionReport>> led = new ArrayList<>();
-        for (TopicImage topic : parts.cluster().image().topicsOf(mirror)) {
-            for (int partition = 0; partition < topic.partitions().size(); partition++) {
-                PartitionId id = new PartitionId(topic.name(), partition, topic.id());
-                Replica replica = parts.replicas().find(id);
-                if (replica != null && replica.leads()) {
-                    led.add(report(
-                            id,
-                            replica,
-                            statuses.getOrDefault(id, CopyStatus.waiting("its new leader has not fetched yet"))));
-                }
-            }
-        }
-        return Stages.all(led);
-    }
-
-    private static CompletionStage<PartitionReport> report(PartitionId id, Replica replica, CopyStatus status) {
-        Replica.Snapshot now = replica.snapshot();
-        CompletionStage<Set<BrokerId>> voters = Eras.isPromoted(now.leaderEpoch())
-                ? replica.committedVoters()
-                : CompletableFuture.completedFuture(Set.of());
-        return voters.toCompletableFuture()
-                .completeOnTimeout(Set.of(), REPLICA_ANSWER_MS, TimeUnit.MILLISECONDS)
-                .thenApply(committed -> new PartitionReport(
-                        id.topic(),
-                        id.partition(),
-                        now.leaderEpoch(),
-                        now.latestOffset(),
-                        now.lastStableOffset(),
-                        !committed.isEmpty(),
-                        withCommitWait(status, now)));
-    }
-
-    private static CopyStatus withCommitWait(CopyStatus status, Replica.Snapshot replica) {
-        if (!replica.leading()) {
-            return status.waitingFor("its leader reaches no majority of its replicas");
-        }
-        // The limit of rule Y4.
-        return replica.coversElection()
-                ? status
-                : status.waitingFor("its last records are committed with the next record, or by a forced promotion");
     }
 
     private CompletionStage<Stored> store(StoreOffsets request) {

@@ -12,16 +12,19 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MirrorImage;
+import barnabas.mirror.SourceGroups;
 import barnabas.mirror.TopicPlan;
 import barnabas.mirror.TopicProblem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,7 @@ final class MirrorSupervisor {
     private @Nullable CompletableFuture<SourceAdmin> admin;
     private Set<Uuid> gone = Set.of();
     private Set<TopicProblem> reported = Set.of();
+    private long groupsCopiedMs = Findings.NEVER;
 
     private MirrorSupervisor(
             ActorContext<Command> context,
@@ -101,8 +105,10 @@ final class MirrorSupervisor {
                 || !parts.cluster().self().equals(parts.cluster().controller())) {
             closeAdmin();
             gone = Set.of();
+            groupsCopiedMs = Findings.NEVER;
             return endRound(Findings.NONE, CHECK_EVERY);
         }
+        groupsCopiedMs = groupsCopiedMs == Findings.NEVER ? parts.clock().millis() : groupsCopiedMs;
         if (source instanceof Source.Unusable unusable) {
             return endRound(Findings.failed(unusable.reason()), ROUND_EVERY);
         }
@@ -126,16 +132,23 @@ final class MirrorSupervisor {
     /** The offsets in a topic that the source has replaced are positions in another log. */
     private static CompletionStage<Findings> copyOffsets(
             MirrorSync sync, SourceAdmin source, TopicPlan plan, List<TopicProblem> problems) {
+        long begunMs = sync.parts().clock().millis();
         return new MirrorBrokers(sync.parts())
                 .reports(sync.mirror().name())
-                .thenCompose(reports -> source.groups(plan.followed()::contains).thenCompose(groups -> sync.copyOffsets(
-                                groups, reports, false)
-                        .thenApply(errors -> {
-                            List<String> notCopied = new ArrayList<>(groups.failures());
-                            errors.forEach((group, error) -> notCopied.add(MirrorSync.explain(group, error)));
-                            return new Findings(null, problems, groups.groups().size(), notCopied);
-                        })))
-                .exceptionally(failure -> new Findings(SourceAdmin.explain(failure), problems, 0, List.of()));
+                .thenCompose(reports -> source.groups(plan.followed()::contains)
+                        .thenCompose(groups -> sync.copyOffsets(groups, reports, false)
+                                .thenApply(errors -> findings(problems, groups, errors, begunMs))))
+                .exceptionally(
+                        failure -> new Findings(SourceAdmin.explain(failure), problems, 0, List.of(), Findings.NEVER));
+    }
+
+    private static Findings findings(
+            List<TopicProblem> problems, SourceGroups groups, Map<String, Errors> errors, long begunMs) {
+        List<String> notCopied = new ArrayList<>(groups.failures());
+        errors.forEach((group, error) -> notCopied.add(MirrorSync.explain(group, error)));
+        boolean hasCopiedAll =
+                groups.failures().isEmpty() && errors.values().stream().allMatch(MirrorSync::hasMoved);
+        return new Findings(null, problems, groups.groups().size(), notCopied, hasCopiedAll ? begunMs : Findings.NEVER);
     }
 
     private CompletableFuture<SourceAdmin> admin(Source.Usable source) {
@@ -177,7 +190,8 @@ final class MirrorSupervisor {
     }
 
     private Behavior<Command> endRound(Findings findings, Duration pause) {
-        publish.accept(findings);
+        groupsCopiedMs = Math.max(groupsCopiedMs, findings.groupsCopiedMs());
+        publish.accept(findings.withGroupsCopiedAt(groupsCopiedMs));
         timers.startSingleTimer(Wake.ROUND, pause);
         return Behaviors.same();
     }

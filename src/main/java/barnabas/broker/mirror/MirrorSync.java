@@ -107,6 +107,13 @@ record MirrorSync(MirrorParts parts, ControllerApi controller, MetadataImage ima
                         isFinal);
     }
 
+    /** Whether the group is at work here already, so that waiting would not help. */
+    static boolean hasMoved(Errors error) {
+        return error == Errors.NON_EMPTY_GROUP
+                || error == Errors.GROUP_ID_NOT_FOUND
+                || error == CopiedOffsets.OWN_OFFSET_IS_HIGHER;
+    }
+
     /** Why the offsets of a group were not stored. */
     static String explain(String group, Errors error) {
         if (error == CopiedOffsets.OWN_OFFSET_IS_LOWER) {

@@ -1,7 +1,6 @@
 package barnabas.broker.mirror;
 
 import barnabas.controller.ControllerApi;
-import barnabas.group.CopiedOffsets;
 import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
 import barnabas.metadata.TopicImage;
@@ -144,16 +143,9 @@ public final class PlannedPromotion {
                 })
                 .thenCompose(errors -> {
                     errors.forEach((group, error) ->
-                            (hasMoved(error) ? notCopied : waitsFor).add(MirrorSync.explain(group, error)));
+                            (MirrorSync.hasMoved(error) ? notCopied : waitsFor).add(MirrorSync.explain(group, error)));
                     return waitsFor.isEmpty() ? promote(source, groups) : CompletableFuture.completedFuture(false);
                 });
-    }
-
-    /** Whether the group is at work here already, so that waiting would not help. */
-    private static boolean hasMoved(Errors error) {
-        return error == Errors.NON_EMPTY_GROUP
-                || error == Errors.GROUP_ID_NOT_FOUND
-                || error == CopiedOffsets.OWN_OFFSET_IS_HIGHER;
     }
 
     /** A request that got no answer may be carried out all the same, and a repetition changes nothing. */
@@ -197,7 +189,7 @@ public final class PlannedPromotion {
 
     private static List<String> notStored(Map<String, Errors> errors) {
         return errors.entrySet().stream()
-                .filter(group -> !hasMoved(group.getValue()))
+                .filter(group -> !MirrorSync.hasMoved(group.getValue()))
                 .map(group -> MirrorSync.explain(group.getKey(), group.getValue()))
                 .toList();
     }

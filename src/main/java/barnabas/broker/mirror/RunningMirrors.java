@@ -28,7 +28,10 @@ public final class RunningMirrors {
     }
 
     private record Running(
-            Copier copier, ActorRef<MirrorSupervisor.Command> supervisor, AtomicReference<Findings> findings) {}
+            WatchedSource file,
+            Copier copier,
+            ActorRef<MirrorSupervisor.Command> supervisor,
+            AtomicReference<Findings> findings) {}
 
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
     private static final long COPIER_ANSWER_MS = 2_000;
@@ -81,6 +84,7 @@ public final class RunningMirrors {
         WatchedSource file = new WatchedSource(name, parts.files(), parts.blocking());
         AtomicReference<Findings> findings = new AtomicReference<>(Findings.NONE);
         return new Running(
+                file,
                 Copier.start(name, file, fullDisks, parts, controller),
                 context.spawnAnonymous(MirrorSupervisor.create(name, file, parts, controller, findings::set)),
                 findings);
@@ -92,6 +96,17 @@ public final class RunningMirrors {
         return found == null
                 ? CompletableFuture.completedFuture(Map.of())
                 : found.copier().statuses().completeOnTimeout(Map.of(), COPIER_ANSWER_MS, TimeUnit.MILLISECONDS);
+    }
+
+    @Nullable String fileFault(String mirror) {
+        Running found = running.get(mirror);
+        return found != null && found.file().current() instanceof Source.Unusable unusable ? unusable.reason() : null;
+    }
+
+    /** The bytes that this broker has fetched for each topic of a mirror. */
+    public Map<String, Long> fetchedBytes(String mirror) {
+        Running found = running.get(mirror);
+        return found == null ? Map.of() : found.copier().bytesByTopic();
     }
 
     /** Only the controller's broker has any. */

@@ -26,6 +26,11 @@ final class MirrorText {
         if (described.partitions().stream().anyMatch(partition -> partition.lag() != null)) {
             lines.add(progress(described));
         }
+        if (described.progress().lagSeconds() != null) {
+            lines.add("A forced promotion would lose the records of the last "
+                    + seconds(described.progress().lagSeconds()) + " s.");
+        }
+        lines.addAll(described.fileFaults());
         if (described.sourceFailure() != null) {
             lines.add("It copies no topics, settings or offsets now: " + described.sourceFailure());
         }
@@ -33,7 +38,8 @@ final class MirrorText {
                 .problems()
                 .forEach(problem -> lines.add(problem.topic() + " (" + problem.kind() + "): " + problem.reason()));
         if (described.groups() > 0) {
-            lines.add("Groups with offsets in these topics: " + described.groups() + ".");
+            lines.add("Groups with offsets in these topics: " + described.groups() + ". These were copied "
+                    + seconds(described.groupsAgeSeconds()) + " s ago.");
         }
         described.groupProblems().forEach(problem -> lines.add("  " + problem));
         if (!described.silentBrokers().isEmpty()) {
@@ -83,9 +89,13 @@ final class MirrorText {
                 orDash(each.end()),
                 orDash(each.sourceEnd()),
                 orDash(each.lag()),
-                each.lagSeconds() == null ? "-" : String.format(Locale.ROOT, "%.1f", each.lagSeconds()),
+                seconds(each.lagSeconds()),
                 Objects.requireNonNullElse(each.reason(), "")));
         return table.toString();
+    }
+
+    private static String seconds(@Nullable Double seconds) {
+        return seconds == null ? "-" : String.format(Locale.ROOT, "%.1f", seconds);
     }
 
     private static String orDash(@Nullable Long number) {

@@ -24,7 +24,7 @@ import java.util.function.Function;
 final class ConsoleRoutes extends AllDirectives {
     /** The entries of the menu after the overview. Each is also the path of its page. */
     static final List<String> MENU =
-            List.of("topics", "groups", "schemas", "transactions", "balance", "access", "events");
+            List.of("topics", "groups", "schemas", "transactions", "mirrors", "balance", "access", "events");
 
     /** The first segments of the other paths. */
     static final Set<String> NOT_IN_MENU = Set.of("brokers", "new-topic", "doctor", "live", "assets");
@@ -51,6 +51,7 @@ final class ConsoleRoutes extends AllDirectives {
     private final TransactionPages transactions;
     private final BalancePages balance;
     private final SchemaPages schemas;
+    private final MirrorPages mirrors;
     private final LiveRows live;
 
     ConsoleRoutes(Api api, Pages pages, ActorSystem<?> system) {
@@ -70,6 +71,7 @@ final class ConsoleRoutes extends AllDirectives {
         this.transactions = new TransactionPages(api, pages, InstantSource.system());
         this.balance = new BalancePages(api, pages);
         this.schemas = new SchemaPages(api, pages);
+        this.mirrors = new MirrorPages(api, pages);
         this.live = new LiveRows(api, pages, system);
     }
 
@@ -106,6 +108,8 @@ final class ConsoleRoutes extends AllDirectives {
                 path(
                         segment("transactions").slash(PathNames.name()).slash("abort"),
                         id -> post(() -> form(form -> transactions.abort(id)))),
+                path("mirrors", () -> page(given -> mirrors.list())),
+                path(segment("mirrors").slash(segment()), name -> page(given -> mirrors.one(name))),
                 path("balance", () -> page(given -> balance.plan())),
                 path(segment("brokers").slash(integerSegment()), id -> page(given -> cluster.broker(id, given))),
                 path("events", () -> page(cluster::allEvents)),

@@ -27,10 +27,16 @@ record MessageListPage(Api api, Pages pages) {
 
     /** @param written the form that produces a message */
     private CompletionStage<HttpResponse> list(String topic, Form search, Form written) {
+        return api.get(Api.uri(List.of("topics", topic), Map.of("limit", 1)))
+                .thenCompose(described -> list(topic, described.body().get("mirror"), search, written));
+    }
+
+    private CompletionStage<HttpResponse> list(String topic, @Nullable Object mirror, Form search, Form written) {
         return api.get(Api.uri(List.of("topics", topic, "messages"), query(search)))
                 .thenCompose(answer -> {
                     Map<String, @Nullable Object> model =
                             new HashMap<>(Map.of("topic", topic, "live", search.has("live")));
+                    model.put("mirror", mirror);
                     if (answer.status() == 503
                             || answer.status() == 429
                             || !answer.field().isEmpty()) {

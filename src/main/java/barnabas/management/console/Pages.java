@@ -36,6 +36,7 @@ record Pages(Templates templates, WhyNot whyNot, Executor rendering) {
             Map.entry("group-settings", "groups"),
             Map.entry("seek", "groups"),
             Map.entry("redeliver", "groups"),
+            Map.entry("mirror", "mirrors"),
             Map.entry("subject", "schemas"),
             Map.entry("transaction", "transactions"),
             Map.entry("users", "access"),

@@ -10,6 +10,7 @@ import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 
 import barnabas.management.http.Visitor;
+import barnabas.metadata.MirroredTopic;
 import barnabas.model.InternalTopicNames;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -49,6 +50,11 @@ public record WhyNot(boolean writable, Visitor visitor) {
 
     public @Nullable String produce(String topic) {
         return InternalTopicNames.isInternal(topic) ? internal(topic) : refusal(WRITE, TOPIC, topic);
+    }
+
+    /** For the forms that would change a topic's records or partitions (rule Y9). */
+    public @Nullable String changeCopy(String topic, @Nullable String mirror) {
+        return mirror == null ? null : MirroredTopic.readOnly(topic, mirror);
     }
 
     public @Nullable String configureGroup(String group) {

@@ -23,6 +23,7 @@ public record ManagementChecks(ApiReader api, DoctorReport findings) {
         new MemberChecks(findings).run(api);
         new BalanceChecks(findings).run(api);
         new StoreChecks(findings).run(api);
+        new MirrorChecks(findings).run(api);
     }
 
     /**

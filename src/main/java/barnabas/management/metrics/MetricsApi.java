@@ -22,6 +22,7 @@ import barnabas.management.groups.GroupsReader;
 import barnabas.management.groups.SharesReader;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Subject;
+import barnabas.management.mirrors.LocalMirrors;
 import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import barnabas.tier.StoreHealth;
@@ -56,6 +57,7 @@ public final class MetricsApi implements Subject {
     private final GroupsReader groups;
     private final SharesReader sharesReader;
     private final ShareMetrics shares;
+    private final Supplier<CompletionStage<List<LocalMirrors.Part>>> mirrors;
     private final Executor rendering;
 
     /**
@@ -75,6 +77,7 @@ public final class MetricsApi implements Subject {
             Meters meters,
             FlushCounters flushes,
             Supplier<StoreHealth> store,
+            Supplier<CompletionStage<List<LocalMirrors.Part>>> mirrors,
             ToIntFunction<TopicImage> minInSync,
             Duration transactionTimeoutMax,
             BooleanSupplier serving,
@@ -91,6 +94,7 @@ public final class MetricsApi implements Subject {
         this.groupCoordinators = groupCoordinators;
         this.sharesReader = new SharesReader(shareLeaders, view.metadata(), rendering);
         this.shares = new ShareMetrics(queueUsage, meters.queues());
+        this.mirrors = mirrors;
         this.rendering = rendering;
     }
 
@@ -120,7 +124,12 @@ public final class MetricsApi implements Subject {
                 .views()
                 .thenCompose(views -> groups.withLags(views.groups(), rendering)
                         .thenCombine(sharesReader.all(views.groups()), Coordinated::new))
-                .thenCombineAsync(coordinators.open(), (all, open) -> response(writer(accept), all, open), rendering);
+                .thenCompose(all -> coordinators
+                        .open()
+                        .thenCombineAsync(
+                                mirrors.get(),
+                                (open, mirrored) -> response(writer(accept), all, open, mirrored),
+                                rendering));
     }
 
     /** Scrapers may offer protobuf first, which we cannot write. All of them also read the text format. */
@@ -130,13 +139,17 @@ public final class MetricsApi implements Subject {
     }
 
     private HttpResponse response(
-            ExpositionFormatWriter writer, Coordinated all, List<TransactionView> openTransactions) {
+            ExpositionFormatWriter writer,
+            Coordinated all,
+            List<TransactionView> openTransactions,
+            List<LocalMirrors.Part> mirrored) {
         Families families = new Families();
         cluster.add(families);
         traffic.add(families);
         disk.add(families);
         tier.add(families);
         balance.add(families);
+        mirrored.forEach(part -> MirrorMetrics.add(families, part));
         GroupMetrics.add(families, all.groups());
         shares.add(families, all.shares());
         transactions.add(families, openTransactions);

@@ -37,8 +37,8 @@ final class MirrorDescription {
         this.reports = reports;
     }
 
-    static Mirror of(MetadataImage image, MirrorImage mirror, MirrorReports reports) {
-        return new MirrorDescription(image, mirror, reports).describe();
+    static Mirror of(MetadataImage image, MirrorImage mirror, MirrorReports reports, long nowMs) {
+        return new MirrorDescription(image, mirror, reports).describe(nowMs);
     }
 
     static MirrorSummary summary(MetadataImage image, MirrorImage mirror) {
@@ -59,7 +59,7 @@ final class MirrorDescription {
                         .sum());
     }
 
-    private Mirror describe() {
+    private Mirror describe(long nowMs) {
         List<MirrorPartition> partitions = new ArrayList<>();
         for (TopicImage topic : image.topicsOf(mirror.name())) {
             for (int partition = 0; partition < topic.partitions().size(); partition++) {
@@ -69,7 +69,7 @@ final class MirrorDescription {
         Findings findings = reports.findings();
         return new Mirror(
                 summary(image, mirror),
-                new CopyProgress(copiedOffsets, lag, secondsLeft()),
+                new CopyProgress(copiedOffsets, lag, secondsLeft(), largestLagSeconds(partitions)),
                 findings.failure(),
                 findings.problems().stream()
                         .sorted(Comparator.comparing(TopicProblem::topic))
@@ -78,8 +78,20 @@ final class MirrorDescription {
                         .toList(),
                 findings.groups(),
                 findings.groupProblems(),
+                findings.groupsCopiedMs() == Findings.NEVER
+                        ? null
+                        : (Double) (Math.max(0, nowMs - findings.groupsCopiedMs()) / 1000.0),
+                reports.fileFaults(),
                 partitions,
                 BrokerId.numbers(reports.silent()));
+    }
+
+    private static @Nullable Double largestLagSeconds(List<MirrorPartition> partitions) {
+        return partitions.stream()
+                .map(MirrorPartition::lagSeconds)
+                .filter(Objects::nonNull)
+                .max(Double::compare)
+                .orElse(null);
     }
 
     private @Nullable Long secondsLeft() {

@@ -30,10 +30,15 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
                 .reports(mirror.name())
                 .thenComposeAsync(
                         reports -> {
-                            List<MirrorPartition> before =
-                                    MirrorDescription.of(parts.cluster().image(), mirror, reports).partitions().stream()
-                                            .filter(partition -> asked.includes(partition.topic()))
-                                            .toList();
+                            List<MirrorPartition> before = MirrorDescription.of(
+                                            parts.cluster().image(),
+                                            mirror,
+                                            reports,
+                                            parts.clock().millis())
+                                    .partitions()
+                                    .stream()
+                                    .filter(partition -> asked.includes(partition.topic()))
+                                    .toList();
                             return attempt(request, reports).thenApply(result -> response(before, result));
                         },
                         parts.blocking());

@@ -11,6 +11,8 @@ public final class MirrorViews {
     public static final String PROMOTING = "promoting";
     public static final String PROMOTED = "promoted";
 
+    public static final List<String> STATES = List.of(COPYING, WAITING, STOPPED, PROMOTING, PROMOTED);
+
     private MirrorViews() {}
 
     public record Mirrors(List<MirrorSummary> mirrors) {}
@@ -33,6 +35,8 @@ public final class MirrorViews {
     /**
      * @param sourceFailure why the source cannot be asked for topics and groups; null if it can
      * @param groups how many of its groups have offsets in the mirrored topics
+     * @param groupsAgeSeconds how old the copied offsets of groups are; null if the controller has not answered
+     * @param fileFaults a sentence for each broker that cannot use the source's file
      * @param silentBrokers those that did not answer
      */
     public record Mirror(
@@ -42,6 +46,8 @@ public final class MirrorViews {
             List<MirrorProblem> problems,
             int groups,
             List<String> groupProblems,
+            @Nullable Double groupsAgeSeconds,
+            List<String> fileFaults,
             List<MirrorPartition> partitions,
             List<Integer> silentBrokers) {}
 
@@ -49,8 +55,9 @@ public final class MirrorViews {
      * Counts the offsets of the partitions whose end at the source is known.
      *
      * @param secondsLeft null while the lag does not shrink
+     * @param lagSeconds the largest of any partition; null if none is known
      */
-    public record CopyProgress(long copiedOffsets, long lag, @Nullable Long secondsLeft) {}
+    public record CopyProgress(long copiedOffsets, long lag, @Nullable Long secondsLeft, @Nullable Double lagSeconds) {}
 
     /** @param kind {@code conflict}, {@code refused}, {@code setting} or {@code warning} */
     public record MirrorProblem(String topic, String kind, String reason) {}

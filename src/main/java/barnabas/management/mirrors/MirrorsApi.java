@@ -93,7 +93,12 @@ public final class MirrorsApi implements Subject {
         return new MirrorBrokers(parts)
                 .reports(name)
                 .thenApplyAsync(
-                        reports -> MirrorDescription.of(parts.cluster().image(), mirror, reports), parts.blocking());
+                        reports -> MirrorDescription.of(
+                                parts.cluster().image(),
+                                mirror,
+                                reports,
+                                parts.clock().millis()),
+                        parts.blocking());
     }
 
     private CompletionStage<MirrorViews.DeletedMirror> remove(HttpRequest request, String name) {

@@ -50,7 +50,8 @@ final class TopicViews {
     /**
      * {@code configs} contains only the settings that were made for the topic. It is empty if {@code configsHidden},
      * because the visitor may not see them. {@code next} and {@code silent} are as in {@link Topics}.
-     * {@code usage} and {@code partitionCount} are those of the whole topic, not of the page.
+     * {@code usage} and {@code partitionCount} are those of the whole topic, not of the page. {@code mirror} is null
+     * unless the topic is a copy that is not promoted.
      */
     record Topic(
             String name,
@@ -61,9 +62,10 @@ final class TopicViews {
             @Nullable Integer next,
             @Nullable TopicUsage usage,
             @Nullable List<Integer> silent,
-            int partitionCount) {
+            int partitionCount,
+            @Nullable String mirror) {
         Topic withoutConfigs() {
-            return new Topic(name, id, Map.of(), true, partitions, next, usage, silent, partitionCount);
+            return new Topic(name, id, Map.of(), true, partitions, next, usage, silent, partitionCount, mirror);
         }
     }
 

@@ -130,7 +130,8 @@ record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
                 more ? page.get(limit - 1).partition() : null,
                 usage(topic, topic.partitions(), reports),
                 reports.silent(),
-                topic.partitions().size());
+                topic.partitions().size(),
+                topic.origin() != null && topic.isMirrored() ? topic.origin().mirror() : null);
     }
 
     private TopicViews.Partition partition(

@@ -3,6 +3,7 @@ package barnabas.it.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.cli.CommandRun;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.cluster.Node;
 import barnabas.it.cluster.RecoverCommand;
@@ -15,9 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
@@ -162,31 +167,96 @@ class MirrorFaultsIT {
     }
 
     @Test
-    void anEmptiedDiskGetsACopyThatVotesAfterThePromotion() throws Exception {
+    void anEmptiedDiskVotesAgain() throws Exception {
         Sources.deleteRecords(source, new TopicPartition(idle, 0), 5);
         assertCopied();
         Node emptied = cluster.leader(idle, 0);
-        emptied.kill();
-        try (Stream<Path> files = Files.list(emptied.dataDir())) {
-            files.forEach(Folders::delete);
+
+        try (AutoCloseable writer = Sources.keepWriting(source, busy)) {
+            emptied.kill();
+            try (Stream<Path> files = Files.list(emptied.dataDir())) {
+                files.forEach(Folders::delete);
+            }
+            emptied.start();
+            cluster.awaitInSync(busy, IN_SYNC_MAX);
+            cluster.awaitInSync(idle, IN_SYNC_MAX);
         }
-        emptied.start();
-        await("the emptied disk has a copy")
-                .until(() -> !cluster.broker(emptied.id()).segments(idle, 0).isEmpty());
+
+        // Only with the vote of the new disk can the copy go on now.
+        cluster.node(emptied.id() % 3 + 1).kill();
+        Sources.write(source, idle, 1, Map.of());
+        assertCopied();
+    }
+
+    @Test
+    void replicasMoveToFiveBrokersAndBackToThreeWhileTheControllerDies() throws Exception {
+        cluster.addBroker();
+        cluster.addBroker();
+        cluster.startStopped();
+        try (AutoCloseable writer = Sources.keepWriting(source, busy)) {
+            reassign(1, 2, 3, 4, 5);
+            cluster.controller().kill();
+            cluster.startStopped();
+            awaitReplicas(1, 2, 3, 4, 5);
+
+            reassign(3, 4, 5);
+            awaitReplicas(3, 4, 5);
+            CommandRun.of("cluster drain 3 --bootstrap " + cluster.bootstrap()).succeeded();
+            cluster.node(3).kill();
+            awaitProgress();
+        }
+        assertCopied();
+    }
+
+    @Test
+    void aPromotionDuringAMoveLosesNothingAndTheMoveEnds() throws Exception {
+        Node added = cluster.addBroker();
+        added.start();
+        Sources.write(source, busy, 10, Map.of());
         assertCopied();
 
-        List<String> copied = Copies.records(source, idle, "read_committed");
+        reassign(2, 3, added.id());
+        await("the first step is done")
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> cluster.describe(idle).partitions().get(0).isr().stream()
+                        .anyMatch(replica -> replica.id() == added.id()));
         mirror.promote();
-        cluster.awaitInSync(idle, IN_SYNC_MAX);
-        cluster.nodes().stream()
-                .filter(node -> node != emptied)
-                .findFirst()
-                .orElseThrow()
-                .kill();
-        Sources.write(cluster, idle, 1, Map.of());
-        assertThat(Copies.records(cluster, idle, "read_committed"))
-                .containsAll(copied)
-                .hasSize(copied.size() + 3);
+
+        awaitReplicas(2, 3, added.id());
+        cluster.node(2).kill();
+        for (String topic : List.of(busy, idle)) {
+            Sources.write(cluster, topic, 1, Map.of());
+            assertThat(Copies.records(cluster, topic, "read_committed"))
+                    .containsAll(Copies.records(source, topic, "read_committed"))
+                    .hasSize(33);
+        }
+    }
+
+    private void reassign(Integer... brokers) throws Exception {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
+        for (String topic : List.of(busy, idle)) {
+            IntStream.range(0, 3)
+                    .forEach(partition -> moves.put(
+                            new TopicPartition(topic, partition),
+                            Optional.of(new NewPartitionReassignment(List.of(brokers)))));
+        }
+        cluster.admin().alterPartitionReassignments(moves).all().get();
+    }
+
+    private void awaitReplicas(Integer... brokers) {
+        await().atMost(IN_SYNC_MAX).ignoreExceptions().untilAsserted(() -> {
+            assertThat(cluster.admin()
+                            .listPartitionReassignments()
+                            .reassignments()
+                            .get()
+                            .keySet())
+                    .noneMatch(moving -> List.of(busy, idle).contains(moving.topic()));
+            for (String topic : List.of(busy, idle)) {
+                assertThat(cluster.describe(topic).partitions()).allSatisfy(partition -> assertThat(partition.isr())
+                        .extracting(replica -> replica.id())
+                        .containsExactlyInAnyOrder(brokers));
+            }
+        });
     }
 
     @Test

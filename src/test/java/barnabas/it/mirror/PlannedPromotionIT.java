@@ -96,8 +96,7 @@ class PlannedPromotionIT {
         commit(source, "tried", 8);
 
         assertThat(mirror.run("promote", "--timeout 2s").err()).contains("has committed lower offsets here");
-        CommandRun.of("group delete tried --bootstrap " + cluster.bootstrap())
-                .succeeded();
+        CommandRun.of("group delete tried --bootstrap " + cluster.bootstrap()).succeeded();
         mirror.run("promote", "").succeeded();
 
         assertThat(readRest("tried")).containsExactly(8L, 9L);
@@ -184,7 +183,7 @@ class PlannedPromotionIT {
 
         mirror.writeFile(kafka.file("sweet-plums"));
         mirror.awaitState("secured", MirrorViews.WAITING, "TLS or SASL failed");
-        assertThat(mirror.events("mirror-waiting")).contains("TLS or SASL failed");
+        await().untilAsserted(() -> assertThat(mirror.events("mirror-waiting")).contains("TLS or SASL failed"));
         kafka.setPassword("sweet-plums");
         Sources.write(source, "secured", 3, Map.of());
 

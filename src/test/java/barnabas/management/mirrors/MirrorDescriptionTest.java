@@ -11,6 +11,7 @@ import barnabas.metadata.MirroredTopic;
 import barnabas.mirror.CopyStatus;
 import barnabas.mirror.PartitionReport;
 import barnabas.model.TopicPartition;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
@@ -22,7 +23,8 @@ class MirrorDescriptionTest {
             Clusters.of(1, 2), new Uuid(8, 1), "orders", new MirroredTopic("old", new Uuid(6, 1)));
 
     private static MirrorViews.Mirror describe(Map<TopicPartition, PartitionReport> partitions) {
-        return MirrorDescription.of(IMAGE, MIRROR, new MirrorReports(partitions, Findings.NONE, Set.of()));
+        return MirrorDescription.of(
+                IMAGE, MIRROR, new MirrorReports(partitions, Findings.NONE, List.of(), Set.of()), 0);
     }
 
     private static MirrorViews.CopyProgress progress(long end, double offsetsPerSecond) {
@@ -34,7 +36,7 @@ class MirrorDescriptionTest {
 
     @Test
     void theProgressCountsFromTheSourcesStart() {
-        assertThat(progress(1250, 10)).isEqualTo(new MirrorViews.CopyProgress(250, 750, 75L));
+        assertThat(progress(1250, 10)).isEqualTo(new MirrorViews.CopyProgress(250, 750, 75L, 0.0));
     }
 
     @Test
