@@ -3,8 +3,12 @@ package barnabas.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.cli.CommandRun;
+import barnabas.client.consume.Fetcher;
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
+import barnabas.it.mirror.MockSource;
+import barnabas.records.BatchFields;
 import barnabas.released.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +50,8 @@ class MetricsDocsIT {
     void everyMetricIsInTheManualAndNoReleasedOneIsGone() throws Exception {
         Clients clients = Clients.of(BROKER);
         clients.createTopic(TOPIC, 1, 1, Map.of("remote.storage.enable", "true"));
-        try (Admin admin = clients.admin();
+        try (MockSource source = new MockSource(Fetcher.TOPIC_IDS_SINCE);
+                Admin admin = clients.admin();
                 Producer<byte[], byte[]> producer = clients.producer(Map.of("transactional.id", "copier"));
                 var worker = new KafkaShareConsumer<>(
                         Map.of("bootstrap.servers", BROKER.bootstrap(), "group.id", "workers"),
@@ -64,6 +69,8 @@ class MetricsDocsIT {
                     .all()
                     .get();
 
+            mirror(source);
+
             List<String> names = namesInCode();
             await().untilAsserted(() -> {
                 String scraped = BROKER.get("/metrics");
@@ -75,6 +82,15 @@ class MetricsDocsIT {
                 Metrics.requireReleased(scraped);
             });
         }
+    }
+
+    private static void mirror(MockSource source) throws IOException {
+        source.put("copied", 1, 0, List.of(MockSource.batch(BatchFields.at(0, 0), "record")));
+        Path sources = Files.createDirectories(BROKER.folder().resolve("mirrors"));
+        Files.writeString(sources.resolve("old.properties"), "bootstrap.servers=" + source.bootstrap());
+        CommandRun.of("mirror create old --topics copied --management "
+                        + BROKER.management().getAuthority())
+                .succeeded();
     }
 
     /** Whole names, and the beginnings that several share. */

@@ -3,13 +3,10 @@ package barnabas.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.controller.MetadataCodec;
-import barnabas.model.BrokerId;
 import barnabas.model.Eras;
 import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -132,5 +129,4 @@ class MirrorUpdatesTest {
 
         assertThat(image.topic("orders").origin().stops()).isEqualTo(Map.of(1, "first"));
     }
-
 }

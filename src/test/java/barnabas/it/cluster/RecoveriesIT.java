@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Older copies are put back, and brokers are recovered, wiped and killed, while topics are tiered, switched off and
- * compacted. {@code -Drecoveries.seed} chooses another order, and {@code -Drecoveries.steps} a longer run.
+ * Older copies are put back, and brokers are recovered, wiped and killed, while topics are tiered, switched off,
+ * compacted, mirrored and promoted. {@code -Drecoveries.seed} chooses another order, and {@code -Drecoveries.steps} a longer run.
  */
 @Tag("cluster")
 @Tag("essential")

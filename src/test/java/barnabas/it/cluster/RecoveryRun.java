@@ -43,7 +43,8 @@ final class RecoveryRun implements AutoCloseable {
     private final Path folder;
     private final Random random;
     private final List<RecoveredTopic> topics;
-    private final ExecutorService threads = Executors.newFixedThreadPool(TOPICS);
+    private final RecoveredMirror mirror;
+    private final ExecutorService threads = Executors.newFixedThreadPool(TOPICS + 1);
 
     /** The copies of the current history, the oldest first. */
     private final List<Copy> copies = new ArrayList<>();
@@ -51,10 +52,11 @@ final class RecoveryRun implements AutoCloseable {
     private final List<Step> steps = new ArrayList<>();
 
     /** @param folder for the copies */
-    RecoveryRun(Cluster cluster, Path folder, long seed) {
+    RecoveryRun(Cluster cluster, Path folder, long seed) throws IOException {
         this.cluster = cluster;
         this.folder = folder;
         this.random = new Random(seed);
+        this.mirror = new RecoveredMirror(cluster);
         this.topics = IntStream.range(0, TOPICS)
                 .mapToObj(number -> new RecoveredTopic(cluster, "topic-" + number, random.nextLong()))
                 .toList();
@@ -62,10 +64,10 @@ final class RecoveryRun implements AutoCloseable {
 
     /** Each kind of step is taken once before one is repeated. */
     void run(int stepCount) throws Exception {
-        onEachTopic(RecoveredTopic::create);
+        onEachTopic(RecoveredTopic::create, mirror::check);
         List<Step> next = new ArrayList<>(List.of(Step.COPY));
         while (steps.size() < stepCount) {
-            onEachTopic(RecoveredTopic::act);
+            onEachTopic(RecoveredTopic::act, mirror::act);
             if (next.isEmpty()) {
                 next.addAll(List.of(Step.values()));
                 next.remove(isSingle() ? Step.WIPE : Step.PUT_BACK);
@@ -74,9 +76,9 @@ final class RecoveryRun implements AutoCloseable {
             steps.add(step);
             System.out.println("step " + steps.size() + ": " + step);
             take(step, cluster.node(1 + random.nextInt(cluster.nodes().size())));
-            onEachTopic(RecoveredTopic::check);
+            onEachTopic(RecoveredTopic::check, mirror::check);
         }
-        onEachTopic(RecoveredTopic::finish);
+        onEachTopic(RecoveredTopic::finish, mirror::check);
     }
 
     private boolean isSingle() {
@@ -119,6 +121,7 @@ final class RecoveryRun implements AutoCloseable {
         for (int i = 0; i < TOPICS; i++) {
             topics.get(i).goBackTo(copy.topics().get(i));
         }
+        mirror.forget();
         return copy.node();
     }
 
@@ -138,6 +141,7 @@ final class RecoveryRun implements AutoCloseable {
     private void startAll() throws IOException {
         cluster.startStopped();
         topics.forEach(topic -> cluster.awaitInSync(topic.name(), IN_SYNC_MAX));
+        cluster.awaitInSync(RecoveredMirror.TOPIC, IN_SYNC_MAX);
         await("all brokers vote on the metadata")
                 .ignoreExceptions()
                 .until(() -> cluster.admin()
@@ -154,7 +158,7 @@ final class RecoveryRun implements AutoCloseable {
         void on(RecoveredTopic topic) throws Exception;
     }
 
-    private void onEachTopic(Action action) throws Exception {
+    private void onEachTopic(Action action, Faults.Meanwhile onMirror) throws Exception {
         List<Callable<Void>> work = topics.stream()
                 .<Callable<Void>>map(topic -> () -> {
                     try {
@@ -166,13 +170,19 @@ final class RecoveryRun implements AutoCloseable {
                     return null;
                 })
                 .toList();
+        Future<Void> ofMirror = threads.submit(() -> {
+            onMirror.run();
+            return null;
+        });
         for (Future<Void> done : threads.invokeAll(work)) {
             done.get();
         }
+        ofMirror.get();
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         threads.shutdownNow();
+        mirror.close();
     }
 }

@@ -4,15 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.it.BrokerProcess;
 import barnabas.it.GuideBlocks;
 import barnabas.it.Kcat;
 import barnabas.it.WordCount;
 import barnabas.it.cluster.Cluster;
 import barnabas.it.ecosystem.Application;
-import barnabas.it.ecosystem.Program;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -169,18 +166,10 @@ class MigrationIT {
     }
 
     private String run(String commands) throws Exception {
-        Map<String, String> environment = Map.of(
-                "PATH",
-                BrokerProcess.DISTRIBUTION.resolve("bin").toAbsolutePath() + ":" + System.getenv("PATH"),
-                "BARNABAS_MANAGEMENT",
-                cluster.broker(1).management().getAuthority());
-        Path output = Files.createTempFile(folder, "command", ".out");
-        try (Program command = Program.start(output, environment, List.of("bash", "-e", "-c", commands))) {
-            assertThat(command.awaitEnd(Duration.ofSeconds(90)))
-                    .as(command::output)
-                    .isZero();
-            return command.output();
-        }
+        return PageCommands.run(
+                folder,
+                commands,
+                Map.of("BARNABAS_MANAGEMENT", cluster.broker(1).management().getAuthority()));
     }
 
     private static String block(String language, int index) throws IOException {

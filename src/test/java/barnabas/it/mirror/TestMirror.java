@@ -107,7 +107,7 @@ public record TestMirror(Cluster cluster, String name) {
     }
 
     /** The events of this kind on all brokers, as JSON. */
-    String events(String kind) throws IOException, InterruptedException {
+    public String events(String kind) throws IOException, InterruptedException {
         return liveBroker().get("/api/events?kind=" + kind);
     }
 }

@@ -1,0 +1,172 @@
+package barnabas.it.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import barnabas.cli.CommandRun;
+import barnabas.it.BrokerProcess;
+import barnabas.it.Clients;
+import barnabas.it.GuideBlocks;
+import barnabas.it.cluster.Cluster;
+import barnabas.management.mirrors.MirrorViews;
+import barnabas.testkit.BarnabasCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A standby, with the commands of {@code docs/operating/disaster-recovery.md}, and in a chain of three clusters. */
+@Tag("cluster")
+@Tag("system")
+@Timeout(300)
+class StandbyIT {
+    private static final Path PAGE = Path.of("docs/operating/disaster-recovery.md");
+    private static final String TOPIC = "orders";
+    private static final String ORDER =
+            """
+            {"type": "record", "name": "Order", "fields": [{"name": "id", "type": "long"}, {"name": "item", "type": "string"}]}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private static Cluster withRegistry() throws IOException {
+        Cluster cluster = Cluster.barnabas(1, "-Xmx256m", List.of());
+        cluster.broker(1).enableSchemaRegistry();
+        return cluster.start();
+    }
+
+    @Test
+    void aDrillTheRealCaseAndTheWayBack() throws Exception {
+        try (Cluster main = withRegistry();
+                Cluster standby = withRegistry()) {
+            Files.writeString(folder.resolve("order.avsc"), ORDER);
+            run(
+                    main,
+                    main,
+                    """
+                    barnabas topic create orders --partitions 1
+                    barnabas schema register orders-value order.avsc
+                    echo '{"id": 1, "item": "butter"}' | barnabas produce orders --schemas "$BARNABAS_SCHEMAS"
+                    """);
+            TestMirror mirror = new TestMirror(standby, "main");
+            mirror.writeFile("bootstrap.servers=" + main.bootstrap());
+            run(standby, main, block(0) + block(1));
+            mirror.awaitLevel(main, TOPIC);
+            assertIsWatched(standby);
+
+            assertThat(run(standby, main, block(2))).contains("butter", "drill");
+            run(standby, main, block(3));
+            mirror.awaitState(TOPIC, MirrorViews.COPYING, "");
+            mirror.awaitEnds(TOPIC, List.of(1L));
+            Copies.assertEqual(main, standby, TOPIC);
+
+            main.node(1).kill();
+            await().until(() -> mirror.describe().progress().lagSeconds() > 2);
+            assertThat(
+                            run(
+                                    standby,
+                                    main,
+                                    block(4)
+                                            + """
+                            barnabas schema register returns-value order.avsc
+                            echo '{"id": 2, "item": "jam"}' | barnabas produce orders --schemas "$BARNABAS_SCHEMAS"
+                            barnabas consume orders --schemas "$BARNABAS_SCHEMAS" --exit-at-end
+                            """))
+                    .contains("butter", "jam")
+                    .doesNotContain("drill");
+
+            main.startStopped();
+            run(main, main, "barnabas consume orders --partition 0 --from 1 --exit-at-end --format json; " + block(3));
+            TestMirror.create(main, "back", standby.bootstrap(), ".*")
+                    .run("promote", "")
+                    .succeeded();
+            Copies.assertEqual(standby, main, TOPIC);
+        }
+    }
+
+    private static void assertIsWatched(Cluster standby) throws Exception {
+        BrokerProcess broker = standby.broker(1);
+        await().untilAsserted(() -> assertThat(broker.get("/metrics"))
+                .containsPattern("barnabas_mirror_lag_seconds.mirror=.main.,topic=.orders.. 0\\.")
+                .contains("barnabas_mirror_partitions{mirror=\"main\",state=\"copying\",topic=\"orders\"} 1"));
+        assertThat(CommandRun.of("doctor --bootstrap " + standby.bootstrap() + " --management "
+                                + broker.management().getAuthority())
+                        .out())
+                .contains("ok   mirror main: topics that it copies: 1; a forced promotion would lose");
+        assertThat(broker.get("/mirrors")).contains("href=\"/mirrors/main\"");
+        assertThat(broker.get("/mirrors/main")).contains("A forced promotion loses", "orders-0", "copying");
+        assertThat(broker.get("/topics/orders")).contains("href=\"/mirrors/main\"");
+        assertThat(broker.get("/topics/orders/messages")).contains("It is read-only until");
+        assertThat(broker.get("/topics/orders/settings"))
+                .contains("It is read-only until")
+                .doesNotContain("id=\"add\"");
+    }
+
+    /** The first cluster has its records only in its store. The third one is promoted, as in a drill with all topics. */
+    @Test
+    void aChainOfThreeClustersKeepsTheOffsets() throws Exception {
+        List<String> tiered = List.of("log.retention-check-interval = 200ms", "tiering.store = \"" + folder + "\"");
+        try (Cluster first = Cluster.barnabas(1, "-Xmx256m", tiered).start();
+                BarnabasCluster second = BarnabasCluster.start(1);
+                BarnabasCluster third = BarnabasCluster.start(1)) {
+            first.createTopic(TOPIC, 1, Map.of());
+            first.tier(TOPIC, Duration.ofMillis(200));
+            Sources.write(first, TOPIC, 10, Map.of());
+            first.awaitOnlyInStore(TOPIC);
+
+            second.mirror("first", first.bootstrap(), "order\\w+");
+            await().untilAsserted(() -> assertThat(offsets(second)).hasSize(10));
+            third.mirror("second", second.bootstrapServers(), TOPIC);
+            third.promote("second");
+            write(third);
+            Sources.write(first, TOPIC, 2, Map.of());
+            await().untilAsserted(() -> assertThat(offsets(second)).hasSize(12));
+            first.node(1).kill();
+            second.promoteByForce("first");
+            write(second);
+
+            assertThat(offsets(third)).hasSize(11).endsWith(9L, 11L);
+            assertThat(offsets(second)).hasSize(13).endsWith(11L, 13L);
+            assertThatThrownBy(() -> third.promote("other")).hasMessageContaining("There is no mirror 'other'");
+        }
+    }
+
+    private static void write(BarnabasCluster cluster) throws Exception {
+        try (var producer = new Clients(cluster.bootstrapServers()).producer(Map.of())) {
+            producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get();
+        }
+    }
+
+    private static List<Long> offsets(BarnabasCluster cluster) {
+        return new Clients(cluster.bootstrapServers())
+                .readAll(TOPIC, Map.of("allow.auto.create.topics", false)).values().stream()
+                        .flatMap(List::stream)
+                        .map(ConsumerRecord::offset)
+                        .toList();
+    }
+
+    private String run(Cluster on, Cluster main, String commands) throws Exception {
+        return PageCommands.run(
+                folder,
+                commands,
+                Map.of(
+                        "BARNABAS_BOOTSTRAP", on.bootstrap(),
+                        "BARNABAS_MANAGEMENT", on.broker(1).management().getAuthority(),
+                        "BARNABAS_SCHEMAS", on.broker(1).schemaRegistry().toString(),
+                        "MAIN_SCHEMAS", main.broker(1).schemaRegistry().toString()));
+    }
+
+    private static String block(int index) throws IOException {
+        return GuideBlocks.of(PAGE, "sh").get(index);
+    }
+}
