@@ -12,6 +12,7 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
 import barnabas.model.PartitionId;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ final class RaftEvents {
         Kind now = node.kind();
         ReplicaId leads = node.leader();
         if (now == kind && node.term() == term && Objects.equals(leads, leader)) {
-            reportVoters(node);
+            reportVoters(node, now == Kind.LEADER);
             return;
         }
         if (kind == Kind.LEADER && now != Kind.LEADER) {
@@ -82,10 +83,10 @@ final class RaftEvents {
         } else if (now == Kind.FOLLOWER && leads != null && !leads.equals(leader)) {
             reportNewLeader(leads.broker(), node, links, nowMs);
         }
+        reportVoters(node, now == Kind.LEADER || (now == Kind.CANDIDATE && leavesEra(node)));
         kind = now;
         term = node.term();
         leader = leads;
-        reportVoters(node);
     }
 
     private void elected(RaftNode node, long nowMs) {
@@ -135,6 +136,8 @@ final class RaftEvents {
             return "the leader's log contradicts its committed records";
         } else if (node.diskHangs()) {
             return "its disk does not answer";
+        } else if (leavesEra(node)) {
+            return whyNewEra(node);
         } else if (successor != null) {
             return "it is handing over to broker " + successor;
         } else if (input instanceof Input.Received received
@@ -147,9 +150,20 @@ final class RaftEvents {
         return "it had no connection to a majority of the voters";
     }
 
+    /** Whether the leader of a mirrored partition has just gone on to a new era (rule Y3). */
+    private boolean leavesEra(RaftNode node) {
+        return kind == Kind.LEADER && Eras.isMirrored(term) && !Eras.areInOneEra(term, node.term());
+    }
+
+    private static String whyNewEra(RaftNode node) {
+        return Eras.isPromoted(node.term()) ? "the copy is promoted" : "the voters of the copy change";
+    }
+
     private String whyCandidate(Input input, RaftNode node, Links links) {
         if (input instanceof Input.Received received && received.message() instanceof Message.TakeOver takeOver) {
             return "broker " + takeOver.from().broker() + " handed over the leadership";
+        } else if (leavesEra(node)) {
+            return whyNewEra(node);
         } else if (node.membership().size() == 1) {
             return "it is the only replica";
         }
@@ -170,14 +184,14 @@ final class RaftEvents {
     }
 
     /** Reports a change of the voters as soon as it is in the log, committed or not. Only the leader reports it. */
-    private void reportVoters(RaftNode node) {
+    private void reportVoters(RaftNode node, boolean leads) {
         Membership before = membership;
         Membership now = node.membership();
         if (now.equals(before)) {
             return;
         }
         membership = now;
-        if (before != null && node.kind() == Kind.LEADER) {
+        if (before != null && leads) {
             events.emit(event(EventKind.VOTERS_CHANGED, "the replicas are being moved, or a broker has a new disk")
                     .with("from", brokers(before))
                     .with("to", brokers(now)));

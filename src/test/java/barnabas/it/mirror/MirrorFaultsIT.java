@@ -193,6 +193,8 @@ class MirrorFaultsIT {
         cluster.addBroker();
         cluster.addBroker();
         cluster.startStopped();
+        await().untilAsserted(() -> assertThat(mirror.describe().fileFaults()).hasSize(2));
+        mirror.writeFile("bootstrap.servers=" + source.bootstrap());
         try (AutoCloseable writer = Sources.keepWriting(source, busy)) {
             reassign(1, 2, 3, 4, 5);
             cluster.controller().kill();
