@@ -119,7 +119,7 @@ record MirrorSync(MirrorParts parts, ControllerApi controller, MetadataImage ima
         if (error == CopiedOffsets.OWN_OFFSET_IS_LOWER) {
             return "the group " + group
                     + " has committed lower offsets here than at the source, and would read records again:"
-                    + " delete it here with `barnabas group delete`";
+                    + " move it forward with `barnabas group seek`, or delete it here if it was only a trial";
         }
         if (error == CopiedOffsets.OWN_OFFSET_IS_HIGHER) {
             return "the offsets of the group " + group + " are not copied, because it has read further here";

@@ -21,9 +21,6 @@ import java.util.concurrent.CompletionStage;
 
 /** Promotes topics of a mirror, by force (rule Y20) or if nothing would be lost (rule Y19). */
 record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorImage mirror, PromotionRequest asked) {
-    private static final PlannedPromotion.Result FORCED =
-            new PlannedPromotion.Result(List.of(), List.of(), List.of(), false);
-
     CompletionStage<HttpResponse> promote(HttpRequest request) {
         requireKnownTopics();
         return new MirrorBrokers(parts)
@@ -61,13 +58,26 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
                             parts, controller.onBehalfOf(request), mirror, asked.topics(), asked.dryRun(), reports)
                     .run();
         }
+        PlannedPromotion.Result forced =
+                new PlannedPromotion.Result(List.of(), openTransactions(reports), List.of(), false);
         return asked.dryRun()
-                ? CompletableFuture.completedFuture(FORCED)
+                ? CompletableFuture.completedFuture(forced)
                 : MirrorsApi.change(
                                 controller,
                                 request,
                                 new MirrorChange.Promote(mirror.name(), List.copyOf(asked.topics())))
-                        .thenApply(done -> FORCED);
+                        .thenApply(done -> forced);
+    }
+
+    /** The source may have committed them, and whoever saves the lost records has to begin there. */
+    private List<String> openTransactions(MirrorReports reports) {
+        return reports.partitions().values().stream()
+                .filter(report -> asked.includes(report.topic()) && !report.isPromoted())
+                .filter(report -> report.lastStableOffset() < report.end())
+                .map(report -> "the end of the transactions that are open in " + report.topic() + "-"
+                        + report.partition() + " from offset " + report.lastStableOffset() + " on")
+                .sorted()
+                .toList();
     }
 
     private HttpResponse response(List<MirrorPartition> before, PlannedPromotion.Result result) {

@@ -13,8 +13,10 @@ import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.PathMatcher1;
 import akka.http.javadsl.server.PathMatchers;
+import akka.http.javadsl.server.Route;
 import barnabas.broker.mirror.MirrorBrokers;
 import barnabas.broker.mirror.MirrorParts;
 import barnabas.controller.ControllerApi;
@@ -32,11 +34,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import scala.concurrent.duration.FiniteDuration;
 
 /** Creates, describes, changes, promotes and deletes mirrors (rule Y23). A mirror creates any topic, so it needs the cluster's ACLs. */
 public final class MirrorsApi implements Subject {
+    /** Longer than all waits of an attempt. The server's own limit would hide what was found after the promotion. */
+    private static final FiniteDuration PROMOTION_MAX = FiniteDuration.apply(2, TimeUnit.MINUTES);
+
     private final MirrorParts parts;
     private final ControllerRequests controller;
 
@@ -59,12 +66,13 @@ public final class MirrorsApi implements Subject {
                         mirror,
                         name -> requiresOnCluster(ALTER, request -> new JsonPost(MirrorFields.NAMES)
                                 .route(request, body -> update(request, name, MirrorFields.parse(body))))),
-                post(
-                        mirror.slash("promotion"),
-                        name -> requiresOnCluster(ALTER, request -> new JsonPost(PromotionRequest.FIELDS)
-                                .route(request, body -> new MirrorPromotion(
-                                                parts, controller, find(name), PromotionRequest.parse(body))
-                                        .promote(request)))));
+                post(mirror.slash("promotion"), name -> requiresOnCluster(ALTER, request -> promote(request, name))));
+    }
+
+    private Route promote(HttpRequest request, String name) {
+        return Directives.withRequestTimeout(PROMOTION_MAX, () -> new JsonPost(PromotionRequest.FIELDS)
+                .route(request, body -> new MirrorPromotion(parts, controller, find(name), PromotionRequest.parse(body))
+                        .promote(request)));
     }
 
     private MirrorViews.Mirrors list() {

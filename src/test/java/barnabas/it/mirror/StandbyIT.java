@@ -70,8 +70,10 @@ class StandbyIT {
             mirror.awaitEnds(TOPIC, List.of(1L));
             Copies.assertEqual(main, standby, TOPIC);
 
-            main.node(1).kill();
+            mirror.run("set", "--throttle 0").succeeded();
             await().until(() -> mirror.describe().progress().lagSeconds() > 2);
+            run(main, main, "echo late | barnabas produce orders");
+            main.node(1).kill();
             assertThat(
                             run(
                                     standby,
@@ -86,7 +88,17 @@ class StandbyIT {
                     .doesNotContain("drill");
 
             main.startStopped();
-            run(main, main, "barnabas consume orders --partition 0 --from 1 --exit-at-end --format json; " + block(3));
+            run(standby, main, block(5));
+            assertThat(folder.resolve("lost-orders-0.json"))
+                    .content()
+                    .contains("late")
+                    .hasLineCount(1);
+            run(
+                    main,
+                    main,
+                    block(3) + "barnabas schema export back.json --registry "
+                            + standby.broker(1).schemaRegistry()
+                            + "\nbarnabas schema import --from back.json --force --finish");
             TestMirror.create(main, "back", standby.bootstrap(), ".*")
                     .run("promote", "")
                     .succeeded();
@@ -160,10 +172,16 @@ class StandbyIT {
                 folder,
                 commands,
                 Map.of(
-                        "BARNABAS_BOOTSTRAP", on.bootstrap(),
-                        "BARNABAS_MANAGEMENT", on.broker(1).management().getAuthority(),
-                        "BARNABAS_SCHEMAS", on.broker(1).schemaRegistry().toString(),
-                        "MAIN_SCHEMAS", main.broker(1).schemaRegistry().toString()));
+                        "BARNABAS_BOOTSTRAP",
+                        on.bootstrap(),
+                        "BARNABAS_MANAGEMENT",
+                        on.broker(1).management().getAuthority(),
+                        "BARNABAS_SCHEMAS",
+                        on.broker(1).schemaRegistry().toString(),
+                        "MAIN_BOOTSTRAP",
+                        main.bootstrap(),
+                        "MAIN_SCHEMAS",
+                        main.broker(1).schemaRegistry().toString()));
     }
 
     private static String block(int index) throws IOException {
