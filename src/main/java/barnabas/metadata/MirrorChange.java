@@ -29,12 +29,20 @@ public sealed interface MirrorChange {
 
     record Delete(String mirror) implements MirrorChange {}
 
-    /** @param sourceClusterId tells the mirror from a former one with the same name */
+    /**
+     * Creates the copy of a topic.
+     *
+     * @param sourceClusterId tells the mirror from a former one with the same name
+     */
     record AddTopic(String mirror, String sourceClusterId, Uuid sourceId, NewTopic topic) implements MirrorChange {}
 
     record AddPartitions(Uuid topicId, int totalCount) implements MirrorChange {}
 
-    /** @param changes a null value returns a setting to this cluster's default */
+    /**
+     * Changes settings of a copy.
+     *
+     * @param changes a null value returns a setting to this cluster's default
+     */
     record CopySettings(Uuid topicId, Map<String, @Nullable String> changes) implements MirrorChange {}
 
     /**
@@ -49,6 +57,10 @@ public sealed interface MirrorChange {
     /** Ends the copying of a partition for good (rule Y12). */
     record Stop(Uuid topicId, int partition, String reason) implements MirrorChange {}
 
-    /** @param topics empty for all */
+    /**
+     * Makes copies ordinary topics.
+     *
+     * @param topics empty for all
+     */
     record Promote(String mirror, List<String> topics) implements MirrorChange {}
 }

@@ -38,6 +38,8 @@ public final class CopyPlan {
     }
 
     /**
+     * Batches for the replica.
+     *
      * @param batches one in each buffer, without a gap from {@code expectedEnd} on
      * @param missedOffsets how many offsets from {@code expectedEnd} on the source has deleted before they were copied
      */
@@ -99,7 +101,11 @@ public final class CopyPlan {
                 : "the source ends before offset " + end + ", so it has lost records that were copied";
     }
 
-    /** @param batches as fetched; the last one can be incomplete */
+    /**
+     * Decides what a response of the source adds to the copy.
+     *
+     * @param batches as fetched; the last one can be incomplete
+     */
     public Step onResponse(ByteBuffer batches, long sourceStart, long sourceEnd) {
         if (phase == Phase.PROBING) {
             return new Step(null, OptionalLong.of(beginFetching()), null);

@@ -61,7 +61,11 @@ public final class Lag {
         }
     }
 
-    /** @param lastRecordAgeMs stands in until a fetch is committed; -1 if there is no record */
+    /**
+     * The state at this moment.
+     *
+     * @param lastRecordAgeMs stands in until a fetch is committed; -1 if there is no record
+     */
     public CopyStatus status(@Nullable String waitsFor, long nowMs, long lastRecordAgeMs) {
         long lagMs = committed == null ? lastRecordAgeMs : nowMs - committed.sentMs();
         return new CopyStatus(

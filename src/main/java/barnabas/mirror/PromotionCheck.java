@@ -53,7 +53,11 @@ public record PromotionCheck(List<TopicImage> topics, Map<TopicPartition, Partit
                 : null;
     }
 
-    /** @param sourceEnds read AFTER the reports */
+    /**
+     * The offsets that are still to be copied.
+     *
+     * @param sourceEnds read AFTER the reports
+     */
     public List<String> ofEnds(Map<TopicPartition, Long> sourceEnds) {
         return offsetsBeyondReports(sourceEnds).stream()
                 .map(offsets -> offsets + " are not copied yet")
@@ -73,7 +77,11 @@ public record PromotionCheck(List<TopicImage> topics, Map<TopicPartition, Partit
         return ranges;
     }
 
-    /** @param isToBePromoted also holds for a topic that is not here yet, if all topics are promoted */
+    /**
+     * The topics that differ from the source.
+     *
+     * @param isToBePromoted also holds for a topic that is not here yet, if all topics are promoted
+     */
     public static List<String> ofTopics(TopicPlan plan, Predicate<String> isToBePromoted) {
         List<String> reasons = new ArrayList<>();
         plan.additions().keySet().stream()

@@ -9,6 +9,10 @@ import org.apache.kafka.common.Uuid;
  * @param refusals by topic, why the mirror cannot copy it, such as a missing permission
  */
 public record SourceTopics(String clusterId, Map<String, Topic> topics, Map<String, String> refusals) {
-    /** @param settings all that are in effect, also the defaults */
+    /**
+     * A topic at the source.
+     *
+     * @param settings all that are in effect, also the defaults
+     */
     public record Topic(Uuid id, int partitions, Map<String, String> settings) {}
 }

@@ -46,7 +46,11 @@ public interface CopyTarget {
      */
     record Copy(int epoch, long expectedEnd, List<ByteBuffer> batches, long sourceStart, boolean missesRecords) {}
 
-    /** @param epoch that of the leader who wants these voters */
+    /**
+     * The voters of the next era.
+     *
+     * @param epoch that of the leader who wants these voters
+     */
     record NextVoters(int epoch, List<ReplicaId> voters) {}
 
     enum Result {

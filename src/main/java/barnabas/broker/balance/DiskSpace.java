@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks a file system for its size, one call at a time, so a disk that hangs holds one thread. Thread-safe. */
 public final class DiskSpace {
-    /** @param sizeBytes what is used and what is usable. As in {@code df}, blocks reserved for root count as neither */
+    /**
+     * The size of the disk.
+     *
+     * @param sizeBytes what is used and what is usable. As in {@code df}, blocks reserved for root count as neither
+     */
     public record Space(long sizeBytes, long freeBytes) {}
 
     private final File folder;

@@ -1,7 +1,6 @@
 package barnabas.broker.mirror;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 
 /**
  * Limits the memory that one mirror uses on a broker between fetch and commit (rule Y13). One half is for the responses that
@@ -14,7 +13,7 @@ final class FetchedBytes {
     private static final int FETCHES_PER_BROKER = 2;
 
     /** The batches of all partitions in a response share its array, which stays as long as one of them does. */
-    private final Map<byte[], Integer> users = new IdentityHashMap<>();
+    private final IdentityHashMap<byte[], Integer> users = new IdentityHashMap<>();
 
     private long heldBytes;
 

@@ -25,6 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
 /** One attempt to promote topics without a loss (rule Y19). Its steps run on any thread, one after the other. */
 public final class PlannedPromotion {
     /**
+     * How an attempt has ended.
+     *
      * @param waitsFor why nothing was promoted. Empty if the topics were promoted, or would be
      * @param notCopied what the operator has to know besides
      * @param failures what has gone wrong after the promotion, which is final all the same

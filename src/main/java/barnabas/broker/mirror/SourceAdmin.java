@@ -177,8 +177,9 @@ final class SourceAdmin implements AutoCloseable {
             return "the source does not answer within " + TIMEOUT_MS / 1000 + " s";
         }
         // Kafka wraps the reason why it cannot create its client.
-        boolean isWrapper = cause.getClass().equals(KafkaException.class) && cause.getCause() != null;
-        return "the source cannot be asked: " + (isWrapper ? cause.getCause() : cause).getMessage();
+        boolean isWrapper = cause.getClass().equals(KafkaException.class);
+        return "the source cannot be asked: "
+                + (isWrapper ? Objects.requireNonNullElse(cause.getCause(), cause) : cause).getMessage();
     }
 
     /** Blocks. */

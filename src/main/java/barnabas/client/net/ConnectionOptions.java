@@ -47,7 +47,11 @@ public record ConnectionOptions(
 
     /** Host name and port of a broker. */
     public record Address(String host, int port) {
-        /** @throws IllegalArgumentException if the text is not {@code host:port}. The message names the setting */
+        /**
+         * Reads one address with its port.
+         *
+         * @throws IllegalArgumentException if the text is not {@code host:port}. The message names the setting
+         */
         public static Address parse(String setting, String address) {
             String host = Utils.getHost(address);
             Integer port = Utils.getPort(address);

@@ -37,6 +37,8 @@ public final class SecuritySettings {
     }
 
     /**
+     * Reads the settings for TLS and SASL.
+     *
      * @param values with the types of Kafka's definitions
      * @throws IllegalArgumentException if a setting is invalid, or a store cannot be read
      */

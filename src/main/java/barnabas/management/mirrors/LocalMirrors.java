@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Describes the mirrors as far as this broker takes part in them, so that sums over all brokers count nothing twice. */
 public record LocalMirrors(MirrorParts parts, RunningMirrors running) {
     /**
+     * This broker's part in one mirror.
+     *
      * @param led the partitions that this broker leads
      * @param groupsAgeSeconds null unless this broker is the controller
      */

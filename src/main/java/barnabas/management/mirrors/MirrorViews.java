@@ -18,6 +18,8 @@ public final class MirrorViews {
     public record Mirrors(List<MirrorSummary> mirrors) {}
 
     /**
+     * What the metadata say about a mirror.
+     *
      * @param throttle bytes per second on each broker; null for no limit
      * @param promoted whether all topics were promoted at once, so that no new ones are copied
      */
@@ -33,6 +35,8 @@ public final class MirrorViews {
             int stoppedPartitions) {}
 
     /**
+     * A mirror with what the brokers have reported.
+     *
      * @param sourceFailure why the source cannot be asked for topics and groups; null if it can
      * @param groups how many of its groups have offsets in the mirrored topics
      * @param groupsAgeSeconds how old the copied offsets of groups are; null if the controller has not answered
@@ -59,10 +63,16 @@ public final class MirrorViews {
      */
     public record CopyProgress(long copiedOffsets, long lag, @Nullable Long secondsLeft, @Nullable Double lagSeconds) {}
 
-    /** @param kind {@code conflict}, {@code refused}, {@code setting} or {@code warning} */
+    /**
+     * What is wrong with the copy of a topic.
+     *
+     * @param kind {@code conflict}, {@code refused}, {@code setting} or {@code warning}
+     */
     public record MirrorProblem(String topic, String kind, String reason) {}
 
     /**
+     * How far a partition is copied.
+     *
      * @param end the high watermark here; null if no leader has answered
      * @param sourceEnd the source's high watermark in its last response; null if the leader has none
      * @param lagSeconds a forced promotion would lose what the source has got in this time (rule Y24)
@@ -77,10 +87,16 @@ public final class MirrorViews {
             @Nullable Long lag,
             @Nullable Double lagSeconds) {}
 
-    /** @param conflicts the selected topics that are not copied, because their names exist here */
+    /**
+     * The result of a creation.
+     *
+     * @param conflicts the selected topics that are not copied, because their names exist here
+     */
     public record CreatedMirror(String name, String sourceClusterId, List<String> topics, List<String> conflicts) {}
 
     /**
+     * The result of a promotion.
+     *
      * @param partitions as they were just before
      * @param waitsFor why nothing was promoted, or would be
      * @param notCopied settings and offsets that are missing here, and that a promotion does not wait for
