@@ -11,6 +11,7 @@ import barnabas.it.cluster.Node;
 import barnabas.it.ecosystem.Application;
 import barnabas.it.ecosystem.MirrorMaker;
 import barnabas.it.mirror.TestMirror;
+import barnabas.testkit.process.Folders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -183,10 +184,14 @@ class MirrorCostIT {
         copy.brokers().createTopic("ordinary", MANY_PARTITIONS, Map.of());
         double withoutCopier = idlePercent(copy);
         copy.brokers().admin().deleteTopics(List.of("ordinary")).all().get();
+        copyManyPartitions(source, copy, copier);
+        return idlePercent(copy) - withoutCopier;
+    }
+
+    private static void copyManyPartitions(Cluster source, Copy copy, Copier copier) throws Exception {
         source.clients().fill(TOPIC, MANY_PARTITIONS, 1);
         copy.begin(copier);
         copy.awaitOffsets(MANY_PARTITIONS);
-        return idlePercent(copy) - withoutCopier;
     }
 
     private static double idlePercent(Copy copy) throws InterruptedException {
@@ -226,12 +231,28 @@ class MirrorCostIT {
     }
 
     @Test
+    void anEmptiedDiskVotesAgainSoon() throws Exception {
+        Figures seconds = takeTurns(
+                "an emptied disk in seconds", MANY_PARTITIONS, List.of(Copier.MIRROR), (source, copy, copier) -> {
+                    copyManyPartitions(source, copy, copier);
+                    Node emptied = copy.brokers().node(3);
+                    emptied.kill();
+                    Folders.delete(emptied.dataDir());
+                    await().ignoreExceptions().until(() -> copy.brokers().describe(TOPIC).partitions().stream()
+                            .allMatch(partition -> partition.isr().size() == 2));
+                    long begun = System.nanoTime();
+                    emptied.start();
+                    copy.brokers().awaitInSync(TOPIC, Copy.WAIT_MAX);
+                    return (System.nanoTime() - begun) / 1e9;
+                });
+        assertThat(seconds.median(Copier.MIRROR)).isLessThanOrEqualTo(60);
+    }
+
+    @Test
     void aForcedPromotionOfManyPartitionsIsQuick() throws Exception {
         Figures seconds = takeTurns(
                 "a forced promotion in seconds", MANY_PARTITIONS, List.of(Copier.MIRROR), (source, copy, copier) -> {
-                    source.clients().fill(TOPIC, MANY_PARTITIONS, 1);
-                    copy.begin(copier);
-                    copy.awaitOffsets(MANY_PARTITIONS);
+                    copyManyPartitions(source, copy, copier);
                     long begun = System.nanoTime();
                     new TestMirror(copy.brokers(), "old").promote();
                     return (System.nanoTime() - begun) / 1e9;

@@ -50,6 +50,7 @@ class MirrorFaultsIT {
     private TestMirror mirror;
     private String busy;
     private String idle;
+    private Path store;
     private int tests;
 
     @BeforeAll
@@ -58,7 +59,8 @@ class MirrorFaultsIT {
     }
 
     @BeforeEach
-    void startBrokers(@TempDir Path store) throws Exception {
+    void startBrokers(@TempDir Path emptyStore) throws Exception {
+        store = emptyStore;
         busy = "busy" + ++tests;
         idle = "idle" + tests;
         source.createTopic(busy, 3, Map.of());
@@ -285,6 +287,37 @@ class MirrorFaultsIT {
         assertThat(Copies.records(cluster, "tiered", "read_committed"))
                 .containsAll(Copies.records(source, "tiered", "read_committed"))
                 .hasSize(151);
+    }
+
+    /** The jump of the epochs between two eras must not pass for that of a forced recovery, whose past is left out. */
+    @Test
+    void anObjectThatIsLostBetweenTwoErasCostsOnlyItsOwnRecords() throws Exception {
+        source.createTopic("eras", 1, Map.of("segment.ms", "500"));
+        TopicPartition partition = new TopicPartition("eras", 0);
+        TestMirror.create(cluster, "eras", source.bootstrap(), "eras").awaitLevel(source, "eras");
+        cluster.configureTopic("eras", Map.of("remote.storage.enable", "true"));
+        for (int end = 10; end <= 30; end += 10) {
+            if (end == 30) {
+                CommandRun.of("topic replicate eras 2 --bootstrap " + cluster.bootstrap())
+                        .succeeded();
+                await().until(() ->
+                        cluster.describe("eras").partitions().get(0).replicas().size() == 2);
+            }
+            Sources.write(source, "eras", 10, Map.of());
+            long last = end - 1;
+            await().ignoreExceptions().until(() -> cluster.offset(partition, OffsetSpec.latestTiered()) == last);
+        }
+        try (Stream<Path> files = Files.walk(store)) {
+            Files.delete(files.filter(file -> file.getFileName().toString().matches("0*10_0*20_.*\\.segment"))
+                    .findFirst()
+                    .orElseThrow());
+        }
+
+        CommandRun restore = CommandRun.of(
+                "remote restore eras --as restored --store " + store + " --bootstrap " + cluster.bootstrap());
+
+        assertThat(restore.out() + restore.err()).containsOnlyOnce("LOST");
+        assertThat(cluster.clients().readAll("restored").get(0)).hasSize(20);
     }
 
     @Test
