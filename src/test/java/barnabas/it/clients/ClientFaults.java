@@ -25,9 +25,12 @@ final class ClientFaults {
         return switch (library) {
             case JAVA, LIBRDKAFKA, KAFKA_PYTHON -> NONE;
             case KAFKAJS -> leaderChanges ? ANY : overlaps ? Set.of(Finding.REORDERED) : NONE;
-            case PLATFORMATIC -> leaderChanges && overlaps
-                    ? ANY
-                    : situation == Situation.HAND_OVER ? Set.of(Finding.STALLED) : NONE;
+            case PLATFORMATIC -> {
+                if (overlaps) {
+                    yield leaderChanges ? ANY : Set.of(Finding.REORDERED);
+                }
+                yield situation == Situation.HAND_OVER ? Set.of(Finding.STALLED) : NONE;
+            }
         };
     }
 
