@@ -11,12 +11,14 @@ import barnabas.partition.ReplicaRegistry;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas that run on this broker, by partition. Thread-safe. */
 public final class ReplicaDirectory implements ReplicaRegistry {
     private final ConcurrentMap<TopicPartition, Replica> replicas = new ConcurrentHashMap<>();
     private final ConcurrentMap<PartitionId, ActorRef<ReplicaCommand>> started = new ConcurrentHashMap<>();
+    private final AtomicLong leadershipChanges = new AtomicLong();
     private volatile @Nullable ActorRef<BrokerEntity.Command> broker;
 
     /** The replica of a partition, null if none is open on this broker. */
@@ -61,6 +63,17 @@ public final class ReplicaDirectory implements ReplicaRegistry {
     @Override
     public void opened(Replica replica) {
         replicas.put(replica.topicPartition(), replica);
+        leadershipChanged();
+    }
+
+    @Override
+    public void leadershipChanged() {
+        leadershipChanges.incrementAndGet();
+    }
+
+    /** While this number stays, the same replicas lead in the same epochs. Read it BEFORE looking at them. */
+    public long leadershipChanges() {
+        return leadershipChanges.get();
     }
 
     /** Removes exactly this replica. A later incarnation stays. */

@@ -48,7 +48,7 @@ public final class Lag {
         uncommitted.add(new Fetch(sentMs, highWatermark));
     }
 
-    /** Call this several times a second, and before {@link #status}. */
+    /** Call this after each response, and before {@link #status}. */
     public void onCommitted(long highWatermark, long nowMs) {
         end = highWatermark;
         while (!uncommitted.isEmpty() && uncommitted.get(0).sourceEnd() <= highWatermark) {

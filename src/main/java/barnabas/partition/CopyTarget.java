@@ -14,6 +14,16 @@ public interface CopyTarget {
     /** Accepts nothing. */
     CopyTarget NONE = new CopyTarget() {
         @Override
+        public boolean leadsIn(int epoch) {
+            return false;
+        }
+
+        @Override
+        public long highWatermark() {
+            return 0;
+        }
+
+        @Override
         public CompletionStage<Optional<End>> end() {
             return CompletableFuture.completedFuture(Optional.empty());
         }
@@ -60,6 +70,11 @@ public interface CopyTarget {
         /** Nothing was appended, because the source may have removed the marker of an open transaction. */
         MAY_MISS_MARKER
     }
+
+    /** Also without a lease. */
+    boolean leadsIn(int epoch);
+
+    long highWatermark();
 
     /** Empty unless the replica may copy now, and has written all that it has accepted. */
     CompletionStage<Optional<End>> end();

@@ -9,6 +9,17 @@ import java.util.concurrent.Executor;
 /** Passes the requests of a mirror's copier on to the replica's actor. */
 record LocalCopyTarget(LocalReplica replica, Executor blocking) implements CopyTarget {
     @Override
+    public boolean leadsIn(int epoch) {
+        Published now = replica.published();
+        return !replica.isClosed() && now.leads() && now.leaderEpoch() == epoch;
+    }
+
+    @Override
+    public long highWatermark() {
+        return replica.published().highWatermark();
+    }
+
+    @Override
     public CompletionStage<Optional<End>> end() {
         return replica.ask(RaftCommand.FindCopyEnd::new, Optional.<Copies.WrittenLog>empty())
                 .thenApplyAsync(written -> written.flatMap(this::readEnd), blocking);

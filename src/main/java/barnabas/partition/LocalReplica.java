@@ -75,6 +75,9 @@ final class LocalReplica implements Replica {
             firstLeaderEpoch = newer.leaderEpoch();
         }
         published = newer;
+        if (newer.leads() != older.leads() || newer.leaderEpoch() != older.leaderEpoch()) {
+            shared.registry().leadershipChanged();
+        }
         boolean otherLeader = newer.leaderEpoch() != older.leaderEpoch()
                 || !Objects.equals(newer.lease(), older.lease())
                 || newer.remote() != older.remote();
@@ -109,6 +112,7 @@ final class LocalReplica implements Replica {
     /** From now on, all requests are answered as if this broker had no such replica. */
     void close() {
         closed = true;
+        shared.registry().leadershipChanged();
         wakeReaders();
     }
 

@@ -11,6 +11,9 @@ public interface ReplicaRegistry {
     /** The replica is available. */
     void opened(Replica replica);
 
+    /** A replica has begun or ceased to lead, or has another epoch. */
+    default void leadershipChanged() {}
+
     /** The replica is no longer available. */
     void closed(Replica replica);
 }

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -65,15 +66,17 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
 
     private MetadataImage image = MetadataImage.EMPTY;
 
-    /** The partitions of {@link #image} that are to be copied, and have a replica on this broker. */
-    private Map<PartitionId, MirroredTopic> hosted = Map.of();
+    /** The other partitions of {@link #image} that are to be copied, and have a replica on this broker. */
+    private Map<PartitionId, MirroredTopic> notLed = new HashMap<>();
 
-    /** The brokers with replicas of those. */
+    /** The brokers that share a partition of the mirror with this one. */
     private Set<BrokerId> replicaBrokers = Set.of();
 
     /** Why nothing is fetched at all; null while the mirror is not paused (rule Y13). */
     private @Nullable String pause;
 
+    private long seenLeadershipChanges;
+    private boolean hasFetchedSinceTick;
     private boolean hasWaitingPartitions;
     private boolean isReporting;
     private volatile boolean hasEnded;
@@ -127,8 +130,11 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         if (source.reopenIfDue()) {
             partitions.values().forEach(PartitionCopier::fetchAgain);
         }
-        followMetadata();
-        followLeaderships();
+        long changes = parts.replicas().leadershipChanges();
+        if (followMetadata() || changes != seenLeadershipChanges) {
+            seenLeadershipChanges = changes;
+            followLeaderships();
+        }
         followLimits();
         partitions.values().forEach(PartitionCopier::onTick);
         reportStops();
@@ -143,11 +149,12 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         throttle.advance(bytesPerSecond, actor.nowMs());
         pause = bytesPerSecond == 0
                 ? "the mirror is paused with --throttle 0"
-                : fullDisks.current().stream()
+                : fullDisks.current(hasFetchedSinceTick).stream()
                         .filter(replicaBrokers::contains)
                         .findFirst()
                         .map(broker -> "the disk of broker " + broker + " is fuller than barnabas.balance.disk-limit")
                         .orElse(null);
+        hasFetchedSinceTick = false;
         if (wasHeldBack) {
             partitions.values().forEach(PartitionCopier::onHeldBack);
             source.resume();
@@ -169,14 +176,15 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         hasWaitingPartitions = reason.isPresent();
     }
 
-    private void followMetadata() {
+    /** Returns whether they have changed. */
+    private boolean followMetadata() {
         MetadataImage newest = parts.cluster().image();
         if (newest.equals(image)) {
-            return;
+            return false;
         }
         image = newest;
         bytesByTopic.keySet().removeIf(topic -> image.topic(topic) == null);
-        hosted = new HashMap<>();
+        Map<PartitionId, MirroredTopic> hosted = new HashMap<>();
         replicaBrokers = new HashSet<>();
         for (TopicImage topic : image.topicsOf(mirror)) {
             for (PartitionImage partition : topic.partitions()) {
@@ -190,33 +198,37 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
                 }
             }
         }
+        dropPartitions(partition -> !hosted.containsKey(partition.id()));
+        partitions.values().forEach(partition -> hosted.remove(partition.id()));
+        notLed = hosted;
+        return true;
     }
 
     private void followLeaderships() {
-        for (Iterator<PartitionCopier> all = partitions.values().iterator(); all.hasNext(); ) {
-            PartitionCopier partition = all.next();
-            Replica leader = leader(partition.id());
-            // A stop stays until the metadata have it, so that no later leadership here copies on.
-            boolean isCurrent = partition.stop() != null || (leader != null && partition.isOfLeadership(leader));
-            if (!isCurrent || !hosted.containsKey(partition.id())) {
-                partition.close();
-                all.remove();
-            }
-        }
-        hosted.forEach((id, topic) -> {
-            Replica leader = leader(id);
-            if (leader != null) {
-                partitions.computeIfAbsent(
-                        new TopicPartition(id.topic(), id.partition()),
-                        name -> new PartitionCopier(id, topic, leader, parts, source));
-            }
-        });
+        // A stop stays until the metadata have it, so that no later leadership here copies on.
+        dropPartitions(partition -> partition.stop() == null && !partition.isStillLeader());
+        notLed.entrySet().removeIf(partition -> beginIfLeader(partition.getKey(), partition.getValue()));
     }
 
-    /** Null unless this broker leads the partition. */
-    private @Nullable Replica leader(PartitionId id) {
+    private void dropPartitions(Predicate<PartitionCopier> isOver) {
+        for (Iterator<PartitionCopier> all = partitions.values().iterator(); all.hasNext(); ) {
+            PartitionCopier partition = all.next();
+            if (isOver.test(partition)) {
+                partition.close();
+                all.remove();
+                notLed.put(partition.id(), partition.topic());
+            }
+        }
+    }
+
+    private boolean beginIfLeader(PartitionId id, MirroredTopic topic) {
         Replica replica = parts.replicas().find(id);
-        return replica != null && replica.leads() ? replica : null;
+        if (replica == null || !replica.leads()) {
+            return false;
+        }
+        partitions.put(
+                new TopicPartition(id.topic(), id.partition()), new PartitionCopier(id, topic, replica, parts, source));
+        return true;
     }
 
     /** The next tick repeats what the metadata do not have by then. */
@@ -258,6 +270,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         }
         byte[] bytes = response.batches().array();
         memory.hold(bytes);
+        hasFetchedSinceTick = true;
         throttle.onFetched(chunk.bytes());
         bytesByTopic.merge(partition.topic(), (long) chunk.bytes(), Long::sum);
         copier(partition).onResponse(response, () -> {

@@ -40,7 +40,7 @@ final class PartitionCopier {
     private final PartitionId id;
     private final TopicPartition atSource;
     private final MirroredTopic topic;
-    private final Replica replica;
+    private final CopyTarget replica;
     private final int epoch;
     private final MirrorParts parts;
     private final Loop loop;
@@ -73,7 +73,7 @@ final class PartitionCopier {
         this.id = id;
         this.atSource = new TopicPartition(id.topic(), id.partition());
         this.topic = topic;
-        this.replica = replica;
+        this.replica = replica.copyTarget();
         this.epoch = replica.snapshot().leaderEpoch();
         this.parts = parts;
         this.loop = source.loop();
@@ -87,12 +87,16 @@ final class PartitionCopier {
         return id;
     }
 
+    MirroredTopic topic() {
+        return topic;
+    }
+
     Uuid sourceId() {
         return topic.sourceId();
     }
 
-    boolean isOfLeadership(Replica leader) {
-        return leader.equals(replica) && leader.snapshot().leaderEpoch() == epoch;
+    boolean isStillLeader() {
+        return replica.leadsIn(epoch);
     }
 
     /** Why the partition must not be copied any more (rule Y12); null if it may. */
@@ -112,14 +116,12 @@ final class PartitionCopier {
         } else if (nextStart != null && loop.nowMs() >= notBeforeMs && source.assign(atSource, nextStart)) {
             nextStart = null;
         }
-        lag.onCommitted(replica.snapshot().highWatermark(), loop.nowMs());
     }
 
     private void askReplica() {
         if (!isAskingReplica) {
             isAskingReplica = true;
-            replica.copyTarget()
-                    .end()
+            replica.end()
                     .toCompletableFuture()
                     .completeOnTimeout(Optional.empty(), SILENCE_MAX_MS, TimeUnit.MILLISECONDS)
                     .thenAccept(end -> loop.execute(() -> onEnd(end)));
@@ -158,6 +160,7 @@ final class PartitionCopier {
         if (current.isCopying()) {
             copiedMs = respondedMs;
             lag.onResponse(response.sentMs(), respondedMs, response.logStart(), response.highWatermark());
+            lag.onCommitted(replica.highWatermark(), respondedMs);
         }
         if (step.append() == null) {
             release.run();
@@ -173,8 +176,7 @@ final class PartitionCopier {
     private void append(CopyPlan madeBy, CopyPlan.Append append, Runnable release) {
         CopyTarget.Copy copy = new CopyTarget.Copy(
                 epoch, append.expectedEnd(), append.batches(), append.sourceStart(), append.missedOffsets() > 0);
-        replica.copyTarget()
-                .copy(copy)
+        replica.copy(copy)
                 .thenAccept(result -> loop.execute(() -> {
                     release.run();
                     onCopied(madeBy, append, result);
@@ -269,7 +271,7 @@ final class PartitionCopier {
     }
 
     CopyStatus status() {
-        lag.onCommitted(replica.snapshot().highWatermark(), loop.nowMs());
+        lag.onCommitted(replica.highWatermark(), loop.nowMs());
         long timestamp = plan == null ? BatchHeader.NO_TIMESTAMP : plan.lastTimestamp();
         return lag.status(
                 waitsFor(),
@@ -285,11 +287,7 @@ final class PartitionCopier {
         if (source.failure() != null) {
             return source.failure();
         }
-        boolean isCommitting = plan != null && plan.end() > replica.snapshot().highWatermark();
-        boolean isSilent = lastError != null
-                ? loop.nowMs() - copiedMs > SILENCE_MAX_MS
-                : !isCommitting && loop.nowMs() - Math.max(copiedMs, heldBackMs) > SILENCE_MAX_MS;
-        if (!isSilent) {
+        if (!isSilent()) {
             return null;
         }
         if (plan == null) {
@@ -298,5 +296,16 @@ final class PartitionCopier {
         return loop.nowMs() - respondedMs <= SILENCE_MAX_MS
                 ? "the source does not return the last batch of the copy, which has to be compared"
                 : "the source does not answer: " + Objects.requireNonNullElseGet(lastError, source::lastFailure);
+    }
+
+    private boolean isSilent() {
+        if (lastError != null) {
+            return loop.nowMs() - copiedMs > SILENCE_MAX_MS;
+        }
+        return loop.nowMs() - Math.max(copiedMs, heldBackMs) > SILENCE_MAX_MS && !isCommitting();
+    }
+
+    private boolean isCommitting() {
+        return plan != null && plan.end() > replica.highWatermark();
     }
 }

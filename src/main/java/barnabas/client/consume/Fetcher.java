@@ -218,9 +218,12 @@ public final class Fetcher {
         long wakeMs = Long.MAX_VALUE;
         for (PartitionFetch fetch : fetches.values()) {
             int leader = brokers.metadata().leader(fetch.partition()).nodeId();
-            if (leader >= 0 && fetch.bytesToRequest(buffer, now) > 0) {
-                ready.computeIfAbsent(fetch.brokerToFetchFrom(leader), any -> new ArrayList<>())
-                        .add(fetch);
+            int broker = fetch.brokerToFetchFrom(leader);
+            // The pause must not keep a partition from the next fetch that waits, or it would be polled for ever.
+            if (fetch.quickPauseEndMs() > now && fetching.contains(new ChannelKey(broker, Lane.DATA))) {
+                wakeMs = Math.min(wakeMs, fetch.quickPauseEndMs());
+            } else if (leader >= 0 && fetch.bytesToRequest(buffer, now) > 0) {
+                ready.computeIfAbsent(broker, any -> new ArrayList<>()).add(fetch);
             } else if (fetch.notBeforeMs() > now) {
                 wakeMs = Math.min(wakeMs, fetch.notBeforeMs());
             }
@@ -330,7 +333,7 @@ public final class Fetcher {
         if (last[0] != null) {
             addChunk(part, result, bytes.duplicate(), last[0]);
         } else if (key.lane() == Lane.QUICK) {
-            fetch.pauseUntil(loop.nowMs() + QUICK_PAUSE_MS);
+            fetch.pauseQuickFetchesUntil(loop.nowMs() + QUICK_PAUSE_MS);
         }
         listener.onResponse(
                 fetch.partition(), new Response(bytes, result.logStartOffset(), result.highWatermark(), part.sentMs()));

@@ -33,6 +33,7 @@ final class PartitionFetch {
     private boolean behind;
     private int replica = -1;
     private long notBeforeMs = Long.MIN_VALUE;
+    private long quickPauseEndMs = Long.MIN_VALUE;
 
     PartitionFetch(TopicPartition partition, Start start) {
         this.partition = partition;
@@ -151,6 +152,15 @@ final class PartitionFetch {
 
     long notBeforeMs() {
         return notBeforeMs;
+    }
+
+    /** Until then, the partition is only for fetches that wait for records. */
+    void pauseQuickFetchesUntil(long ms) {
+        quickPauseEndMs = ms;
+    }
+
+    long quickPauseEndMs() {
+        return quickPauseEndMs;
     }
 
     /** Adds a fetched chunk to the buffer. */

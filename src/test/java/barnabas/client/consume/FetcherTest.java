@@ -189,6 +189,24 @@ class FetcherTest {
     }
 
     @Test
+    void anIdlePartitionLeavesTheQuickConnectionWithTheNextFetchThatWaits() {
+        fetcher.assign(Map.of(ZERO, at(0)));
+        loop.settle();
+        Asked waiting = fake.next();
+        fetcher.assign(Map.of(ONE, at(0)));
+        loop.settle();
+        fake.next().answer(answer(1, Errors.NONE, ByteBuffer.allocate(0)));
+        loop.settle();
+
+        waiting.answer(answer(0, Errors.NONE, ByteBuffer.allocate(0)));
+        loop.settle();
+
+        assertThat(said(fake.next())).isEqualTo("9001 {0=0, 1=0} wait=500");
+        loop.pass(Duration.ofMillis(100));
+        assertThat(fake.next()).isNull();
+    }
+
+    @Test
     void partitionsWithABacklogAreSplitAmongBothConnections() {
         fetcher.assign(Map.of(ZERO, at(0)));
         fetcher.assign(Map.of(ONE, at(0)));
