@@ -53,11 +53,11 @@ class RecordedDataIT {
     }
 
     /**
-     * Whether replicas of this partition have moved. Then membership changes follow its last record, which clients do
-     * not see.
+     * Whether replicas of this partition have moved, or it has just been promoted. Then membership changes follow its
+     * last record, which clients do not see.
      */
-    private static boolean isMoved(String partition) {
-        return partition.startsWith("moved-");
+    private static boolean endsWithMembership(String partition) {
+        return partition.startsWith("moved-") || partition.startsWith(RecordedDataMirror.MIRRORED);
     }
 
     static Stream<Path> dataDirectories() throws IOException {
@@ -69,11 +69,16 @@ class RecordedDataIT {
     void aReleasedDataDirectoryHasItsContentsAndCanBeContinued(Path archive) throws Exception {
         RecordedData recorded = RecordedDataArchive.contents(archive);
         long events = recorded.lines().filter(line -> line.startsWith("event ")).count();
+        if (RecordedDataSchemas.areIn(recorded)) {
+            broker.enableSchemaRegistry();
+        }
         startOn(archive);
         assertThat(recorded.differences(RecordedDataReader.read(broker, events)))
                 .as("%s, opened by today's broker, differs from what the release answered", archive)
                 .isEmpty();
         new RecordedDataQueue(broker).assertThatItContinues(recorded);
+        new RecordedDataSchemas(broker).assertThatIdsContinue(recorded);
+        new RecordedDataMirror(broker).assertThatItCanBePromoted(recorded);
         assertThatProducersContinue(recorded);
         assertThatOffsetsContinue(recorded);
         RecordedDataTransactions.commitPrepared(broker, recorded);
@@ -167,15 +172,13 @@ class RecordedDataIT {
                         producer.send(record).get(30, TimeUnit.SECONDS).offset());
             }
         }
-        // Where replicas have moved, membership changes follow the last record. For clients, the partition ends before
-        // them.
-        assertThat(next.keySet()).anyMatch(RecordedDataIT::isMoved);
+        assertThat(next.keySet()).anyMatch(RecordedDataIT::endsWithMembership);
         next.forEach((partition, offset) -> {
-            if (isMoved(partition)) {
+            if (endsWithMembership(partition)) {
                 assertThat(offset).as("the next offset of %s", partition).isGreaterThan(ends.remove(partition));
             }
         });
-        next.keySet().removeIf(RecordedDataIT::isMoved);
+        next.keySet().removeIf(RecordedDataIT::endsWithMembership);
         assertThat(next).as("offsets of the next records").isNotEmpty().isEqualTo(ends);
     }
 }

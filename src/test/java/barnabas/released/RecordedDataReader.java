@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
 import barnabas.it.cluster.AccessSettings;
+import barnabas.model.InternalTopicNames;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
@@ -80,6 +81,8 @@ final class RecordedDataReader implements AutoCloseable {
             reader.topics();
             reader.transactions();
             reader.groups();
+            reader.schemas();
+            new RecordedDataMirror(broker).read(reader.data);
             reader.events(eventsMax);
             return reader.data;
         }
@@ -235,11 +238,21 @@ final class RecordedDataReader implements AutoCloseable {
         return bytes.length + " bytes with CRC-32C " + HexFormat.of().toHexDigits((int) crc.getValue());
     }
 
+    private boolean hasInternalTopic(String name) throws Exception {
+        return get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
+                .contains(name);
+    }
+
+    private void schemas() throws Exception {
+        if (hasInternalTopic(InternalTopicNames.SCHEMAS)) {
+            new RecordedDataSchemas(broker).read(data);
+        }
+    }
+
     // transactions
 
     private void transactions() throws Exception {
-        if (get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
-                .contains(Topic.TRANSACTION_STATE_TOPIC_NAME)) {
+        if (hasInternalTopic(Topic.TRANSACTION_STATE_TOPIC_NAME)) {
             awaitCoordinators(
                     Topic.TRANSACTION_STATE_TOPIC_NAME,
                     id -> admin.describeTransactions(List.of(id)).all(),

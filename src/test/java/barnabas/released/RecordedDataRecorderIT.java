@@ -71,6 +71,8 @@ class RecordedDataRecorderIT {
             .with("cluster.seeds = [\"127.0.0.1:" + broker.managementPort() + "\"]")
             .with("cluster.voters = [1]");
 
+    private final BrokerProcess mirrorSource = BrokerProcess.create();
+
     @TempDir
     private Path dir;
 
@@ -78,6 +80,7 @@ class RecordedDataRecorderIT {
     void stopTheBrokers() {
         broker.close();
         other.close();
+        mirrorSource.close();
     }
 
     @Test
@@ -85,6 +88,7 @@ class RecordedDataRecorderIT {
         Files.createDirectories(target);
         RecordedDataTiering tiering = new RecordedDataTiering(broker);
         Files.createDirectories(tiering.store());
+        broker.enableSchemaRegistry();
         broker.with("cluster.metadata-snapshot-bytes = 4 KiB")
                 .with(tiering.setting())
                 .start();
@@ -94,6 +98,8 @@ class RecordedDataRecorderIT {
             new RecordedDataQueue(broker).create(admin);
             new RecordedDataPlacement(broker).create(admin);
             tiering.create(admin);
+            new RecordedDataSchemas(broker).create();
+            new RecordedDataMirror(broker).create(mirrorSource.start());
             AccessSettings.create(admin);
             use(admin, 0);
             awaitMetadataSnapshot(admin);
@@ -164,6 +170,8 @@ class RecordedDataRecorderIT {
         }
         new RecordedDataTransactions(broker).write(run);
         new RecordedDataQueue(broker).write(run);
+        new RecordedDataSchemas(broker).write(run);
+        new RecordedDataMirror(broker).write(mirrorSource, admin, run);
         get(admin.createPartitions(Map.of("never-written", NewPartitions.increaseTo(3 + run)))
                 .all());
         barnabas("topic", "create", "deleted", "--replication-factor", "1", "--bootstrap", broker.bootstrap());

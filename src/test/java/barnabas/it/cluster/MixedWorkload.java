@@ -3,14 +3,19 @@ package barnabas.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.it.cluster.history.QueueHistory.Rules;
+import barnabas.model.InternalTopicNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
 
-/** Plain records, transactions and queues at once, each in a tiered topic. They are slow enough for two processors. */
+/**
+ * Plain records, transactions and queues at once, each in a tiered topic, beside schemas and a mirror. They are slow
+ * enough for two processors.
+ */
 final class MixedWorkload implements AutoCloseable {
     static final int PARTITIONS = 3;
     static final String RECORDS = "records";
@@ -25,11 +30,17 @@ final class MixedWorkload implements AutoCloseable {
 
     /** Faults affect the leaders of these topics. */
     static final List<String> TARGETS = Stream.concat(
-                    TIERED.stream(), Stream.of(Topic.TRANSACTION_STATE_TOPIC_NAME, Topic.GROUP_METADATA_TOPIC_NAME))
+                    TIERED.stream(),
+                    Stream.of(
+                            Topic.TRANSACTION_STATE_TOPIC_NAME,
+                            Topic.GROUP_METADATA_TOPIC_NAME,
+                            InternalTopicNames.SCHEMAS,
+                            StandbyWorkload.BUSY))
             .toList();
 
     static final List<String> TOPICS = Stream.concat(
-                    TARGETS.stream(), Stream.of(TransactionWorkload.OUT, QueueWorkload.DEAD_LETTERS, SPREAD))
+                    TARGETS.stream(),
+                    Stream.of(TransactionWorkload.OUT, QueueWorkload.DEAD_LETTERS, SPREAD, StandbyWorkload.QUIET))
             .toList();
 
     private final Cluster cluster;
@@ -37,8 +48,11 @@ final class MixedWorkload implements AutoCloseable {
     private final Workload spread;
     private final QueueWorkload queues;
     private final TransactionWorkload transactions;
+    private final SchemaWorkload schemas;
+    private final StandbyWorkload mirrored;
 
-    MixedWorkload(Cluster cluster, long seed) throws Exception {
+    /** @param source the cluster that is mirrored */
+    MixedWorkload(Cluster cluster, Cluster source, long seed) throws Exception {
         this.cluster = cluster;
         cluster.createTopic(RECORDS, PARTITIONS, Map.of());
         cluster.createTopic(SPREAD, SPREAD_PARTITIONS, Map.of());
@@ -46,6 +60,8 @@ final class MixedWorkload implements AutoCloseable {
         transactions = new TransactionWorkload(cluster, "consumer", TransactionWorkload.Load.LIGHT, seed);
         records = new Workload(cluster, RECORDS, PARTITIONS);
         spread = new Workload(cluster, SPREAD, SPREAD_PARTITIONS);
+        schemas = new SchemaWorkload(cluster, seed);
+        mirrored = new StandbyWorkload(source, cluster, Duration.ofMillis(100));
     }
 
     /** Returns when all clients work. */
@@ -73,13 +89,15 @@ final class MixedWorkload implements AutoCloseable {
                 .and(queues.availability());
     }
 
-    void awaitContinues(String after) {
+    void awaitContinues(String after) throws Exception {
         System.out.println("transactions continue after ms=" + transactions.awaitContinues(after, Run.SERVES_MAX));
         queues.awaitConfirmations(after);
         records.awaitAcks();
         records.awaitReads();
         spread.awaitAcks();
         spread.awaitReads();
+        schemas.awaitContinues(after);
+        mirrored.awaitCopied();
     }
 
     /** Call this BEFORE replicas move or are wiped. Adding a replica and removing one take one offset each. */
@@ -103,16 +121,20 @@ final class MixedWorkload implements AutoCloseable {
         awaitContinues("the last fault");
         transactions.finishAndCheck();
         queues.finishAndCheck();
+        schemas.finishAndCheck();
+        mirrored.loseSourceAndCheck();
         Run.Report report = new Run(cluster, records).report();
         System.out.println(report.verdict());
         assertThat(report.clean()).as(report.toString()).isTrue();
     }
 
     @Override
-    public void close() throws InterruptedException {
+    public void close() throws ExecutionException, InterruptedException {
         records.close();
         spread.close();
         transactions.close();
         queues.close();
+        schemas.close();
+        mirrored.close();
     }
 }

@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Everything at once, under the faults and the limits of {@link FaultsIT}: four brokers with TLS and ACLs, transactions,
- * queues, tiered topics, and a balancer that drains brokers and moves leaders. A restart would hide a leak, so no
- * process ends in the second half, and then heap, threads and open files must not grow.
+ * queues, tiered topics, schemas, a mirror, and a balancer that drains brokers and moves leaders. A restart would hide
+ * a leak, so no process ends in the second half, and then heap, threads and open files must not grow. At the end, the
+ * mirror's source is killed.
  *
  * <p>{@code mvn verify -Pfull -Dit.test=SoakIT -Dfaults.minutes=120 -Dfaults.seed=7 -Dit.jit=-XX:TieredStopAtLevel=1}
  */
@@ -61,6 +62,7 @@ class SoakIT {
             Fault.STOP_IN_TURN,
             Fault.WIPE_FOLLOWER);
 
+    private final Cluster source = Cluster.barnabas(1);
     private S3Server s3;
     private Cluster cluster;
     private MixedWorkload workload;
@@ -84,11 +86,12 @@ class SoakIT {
                 "transactions.partitions = " + MixedWorkload.PARTITIONS,
                 "groups.offsets-partitions = " + MixedWorkload.PARTITIONS);
         cluster.nodes().forEach(node -> cluster.broker(node.id()).with("rack = rack-" + node.id()));
+        cluster.nodes().forEach(node -> cluster.broker(node.id()).enableSchemaRegistry());
         cluster.start();
         replaceSuperUserWithAcls();
         cluster.configureAllBrokers(
                 Map.of("barnabas.balance.bytes-per-second", Integer.toString(MOVE_BYTES_PER_SECOND)));
-        workload = new MixedWorkload(cluster, SEED);
+        workload = new MixedWorkload(cluster, source.start(), SEED);
         workload.start();
         availability = workload.availability();
     }
@@ -117,7 +120,7 @@ class SoakIT {
 
     @AfterEach
     void close() throws Exception {
-        for (AutoCloseable part : Arrays.asList(workload, cluster, s3)) {
+        for (AutoCloseable part : Arrays.asList(workload, cluster, source, s3)) {
             if (part != null) {
                 part.close();
             }

@@ -3,7 +3,6 @@ package barnabas.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import barnabas.it.mirror.TestMirror;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.Timeout;
 @Tag("soak")
 class StandbySoakIT {
     private static final long SEED = Long.getLong("faults.seed", 1);
-    private static final String GROUP = "billing";
-    private static final int PARTITIONS = 3;
     private static final int FAULTS_PER_DRAIN = 10;
     private static final Duration LONGEST = Duration.ofSeconds(12);
     private static final Duration WAIT_MAX = Duration.ofSeconds(90);
@@ -41,22 +38,14 @@ class StandbySoakIT {
     @Timeout(7200)
     void aForcedPromotionKeepsWhatTheStandbyHadCommitted() throws Exception {
         System.out.println("faults.seed=" + SEED);
-        source.start().createTopic(StandbyWorkload.BUSY, PARTITIONS, Map.of());
-        source.createTopic(StandbyWorkload.QUIET, PARTITIONS, Map.of());
+        source.start();
         standby.start().addBroker().start();
-        TestMirror mirror = TestMirror.create(standby, "main", source.bootstrap(), ".*");
-        mirror.awaitLevel(source, StandbyWorkload.BUSY, StandbyWorkload.QUIET);
-
-        try (StandbyWorkload workload = new StandbyWorkload(source, standby, PARTITIONS, GROUP)) {
+        try (StandbyWorkload workload = new StandbyWorkload(source, standby, Duration.ofMillis(10))) {
             passFaults(workload);
-            for (Node node : source.nodes()) {
-                node.kill();
-            }
-            System.out.println(mirror.promote());
-            workload.stopAndCheckStandby();
+            workload.loseSourceAndCheck();
+            assertThat(workload.mirror().events("mirror-stopped,mirror-records-missed,log-contradicted,data-at-risk"))
+                    .contains("\"events\":[]");
         }
-        assertThat(mirror.events("mirror-stopped,mirror-records-missed,log-contradicted,data-at-risk"))
-                .contains("\"events\":[]");
     }
 
     private void passFaults(StandbyWorkload workload) throws Exception {
@@ -82,7 +71,7 @@ class StandbySoakIT {
     }
 
     private static FaultPlan plan(long seed) {
-        return new FaultPlan(seed, PARTITIONS, FaultPlan.selected(), LONGEST, Duration.ofSeconds(2))
+        return new FaultPlan(seed, StandbyWorkload.PARTITIONS, FaultPlan.selected(), LONGEST, Duration.ofSeconds(2))
                 .beginningWith(List.of(Fault.KILL_LEADER, Fault.WIPE_FOLLOWER));
     }
 

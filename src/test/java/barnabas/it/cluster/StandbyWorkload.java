@@ -3,6 +3,7 @@ package barnabas.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.it.mirror.TestMirror;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,9 @@ final class StandbyWorkload implements AutoCloseable {
     static final String BUSY = "busy";
     static final String QUIET = "quiet";
     static final List<String> TOPICS = List.of(BUSY, QUIET);
+    static final int PARTITIONS = 3;
+
+    private static final String GROUP = "billing";
 
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration WAIT_MAX = Duration.ofSeconds(90);
@@ -48,9 +52,9 @@ final class StandbyWorkload implements AutoCloseable {
         }
     }
 
+    private final Cluster source;
     private final Cluster standby;
-    private final int partitions;
-    private final String group;
+    private final TestMirror mirror;
     private final Producer<byte[], byte[]> producer;
     private final AtomicInteger numbers = new AtomicInteger();
     private final Map<Place, Integer> acknowledged = new ConcurrentHashMap<>();
@@ -60,31 +64,40 @@ final class StandbyWorkload implements AutoCloseable {
     private final List<Future<?>> running = new ArrayList<>();
     private volatile boolean isStopped;
 
-    StandbyWorkload(Cluster source, Cluster standby, int partitions, String group) {
+    /**
+     * Creates the topics and their mirror.
+     *
+     * @param pause the time between two records of the busy topic
+     */
+    StandbyWorkload(Cluster source, Cluster standby, Duration pause) throws Exception {
+        this.source = source;
         this.standby = standby;
-        this.partitions = partitions;
-        this.group = group;
+        for (String topic : TOPICS) {
+            source.createTopic(topic, PARTITIONS, Map.of());
+        }
+        this.mirror = TestMirror.create(standby, "main", source.bootstrap(), ".*");
+        mirror.awaitLevel(source, TOPICS.toArray(String[]::new));
         this.producer = source.clients().producer(IMPATIENT);
         Consumer<byte[], byte[]> member = source.clients()
-                .consumer(Map.of("group.id", group, "enable.auto.commit", true, "request.timeout.ms", 5000));
+                .consumer(Map.of("group.id", GROUP, "enable.auto.commit", true, "request.timeout.ms", 5000));
         member.subscribe(TOPICS);
         Consumer<byte[], byte[]> watcher = standby.clients().consumer(IMPATIENT);
         watcher.assign(allPartitions());
         running.add(threads.submit(() -> read(member, readByGroup)));
         running.add(threads.submit(() -> read(watcher, shownByStandby)));
-        running.add(threads.submit(this::keepWriting));
+        running.add(threads.submit(() -> keepWriting(pause)));
     }
 
     private List<TopicPartition> allPartitions() {
         return TOPICS.stream()
-                .flatMap(topic -> IntStream.range(0, partitions).mapToObj(number -> new TopicPartition(topic, number)))
+                .flatMap(topic -> IntStream.range(0, PARTITIONS).mapToObj(number -> new TopicPartition(topic, number)))
                 .toList();
     }
 
-    private Void keepWriting() throws InterruptedException {
+    private Void keepWriting(Duration pause) throws InterruptedException {
         for (int turn = 0; !isStopped; turn++) {
-            send(new TopicPartition(BUSY, turn % partitions));
-            Thread.sleep(10);
+            send(new TopicPartition(BUSY, turn % PARTITIONS));
+            Thread.sleep(pause.toMillis());
         }
         return null;
     }
@@ -127,15 +140,27 @@ final class StandbyWorkload implements AutoCloseable {
         }
     }
 
-    /** Call this when the source is dead, and the standby is promoted. */
-    void stopAndCheckStandby() throws Exception {
+    TestMirror mirror() {
+        return mirror;
+    }
+
+    /** Kills the source while its clients work, and promotes the standby by force. */
+    void loseSourceAndCheck() throws Exception {
+        for (Node node : source.nodes()) {
+            node.kill();
+        }
+        System.out.println(mirror.promote());
         close();
+        checkStandby();
+    }
+
+    private void checkStandby() throws Exception {
         Map<Place, Integer> kept = new HashMap<>();
         TOPICS.forEach(topic -> standby.clients().readAll(topic).values().stream()
                 .flatMap(List::stream)
                 .forEach(record -> kept.put(Place.of(record), number(record))));
         Map<TopicPartition, OffsetAndMetadata> committed = standby.admin()
-                .listConsumerGroupOffsets(group)
+                .listConsumerGroupOffsets(GROUP)
                 .partitionsToOffsetAndMetadata()
                 .get();
         Map<TopicPartition, Long> ends = new HashMap<>();
@@ -169,7 +194,7 @@ final class StandbyWorkload implements AutoCloseable {
     private void assertGroupReadsNewRecords() throws Exception {
         Set<Place> unread = new HashSet<>();
         try (Producer<byte[], byte[]> moved = standby.clients().producer(Map.of());
-                Consumer<byte[], byte[]> member = standby.clients().consumer(Map.of("group.id", group))) {
+                Consumer<byte[], byte[]> member = standby.clients().consumer(Map.of("group.id", GROUP))) {
             for (TopicPartition partition : allPartitions()) {
                 long offset = moved.send(
                                 new ProducerRecord<>(partition.topic(), partition.partition(), null, new byte[1]))

@@ -35,6 +35,7 @@
  * soak of each history. A leader also confirms a late acknowledgement of a finished record (rule Q16), so
  * {@code QueueHistory} takes a confirmation as the proof of a lock only if no other delivery can have followed.
  *
- * <p>{@code SoakIT} runs records, transactions and queues at once, with TLS, tiered topics and the balancer.
+ * <p>{@code SoakIT} runs records, transactions and queues at once, with TLS, tiered topics, schemas, a mirror and the
+ * balancer. {@code StandbySoakIT} has faults on both clusters of a mirror.
  */
 package barnabas.it.cluster;

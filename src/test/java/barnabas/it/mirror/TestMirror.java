@@ -45,8 +45,11 @@ public record TestMirror(Cluster cluster, String name) {
     }
 
     public CommandRun run(String command, String options) {
-        return CommandRun.of(String.join(" ", "mirror", command, name, "--management", management(), options)
-                .strip());
+        String certificate =
+                cluster.tls() == null ? "" : " --client-config " + cluster.tls().clientConfig();
+        return CommandRun.of(
+                String.join(" ", "mirror", command, name, "--management", management() + certificate, options)
+                        .strip());
     }
 
     private BrokerProcess liveBroker() {

@@ -21,9 +21,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /** A plain HTTP client of one broker's registry. It repeats nothing. */
-public record RegistryHttp(URI url, List<String> headers) {
+public record RegistryHttp(URI url, List<String> headers, HttpClient client) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -53,12 +54,23 @@ public record RegistryHttp(URI url, List<String> headers) {
     }
 
     public RegistryHttp(URI url) {
-        this(url, List.of("Content-Type", "application/vnd.schemaregistry.v1+json"));
+        this(url, List.of("Content-Type", "application/vnd.schemaregistry.v1+json"), HTTP);
+    }
+
+    /** The same port with TLS. */
+    public RegistryHttp encrypted(SSLContext tls) {
+        return new RegistryHttp(
+                URI.create("https://" + url.getAuthority()),
+                headers,
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .sslContext(tls)
+                        .build());
     }
 
     public RegistryHttp with(String header, String value) {
         return new RegistryHttp(
-                url, Stream.concat(headers.stream(), Stream.of(header, value)).toList());
+                url, Stream.concat(headers.stream(), Stream.of(header, value)).toList(), client);
     }
 
     public RegistryHttp as(String user, String password) {
@@ -108,7 +120,7 @@ public record RegistryHttp(URI url, List<String> headers) {
             request.setHeader(headers.get(at), headers.get(at + 1));
         }
         try {
-            HttpResponse<String> response = HTTP.send(request.build(), BodyHandlers.ofString());
+            HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
             return new Answer(response.statusCode(), response.body());
         } catch (IOException unreachable) {
             throw new UncheckedIOException(unreachable);
