@@ -56,7 +56,7 @@ public final class Lag {
         }
         if (sourceEnd >= 0 && (newer == null || nowMs - newer.atMs() >= TREND_MS)) {
             Sample now = new Sample(nowMs, offsets(sourceStart, sourceEnd, end));
-            older = newer == null ? now : newer;
+            older = newer == null || nowMs - newer.atMs() > 2 * TREND_MS ? now : newer;
             newer = now;
         }
     }

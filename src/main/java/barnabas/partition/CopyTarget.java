@@ -71,7 +71,7 @@ public interface CopyTarget {
         MAY_MISS_MARKER
     }
 
-    /** Also without a lease. */
+    /** Whether the replica leads in this epoch, even without a lease. */
     boolean leadsIn(int epoch);
 
     long highWatermark();

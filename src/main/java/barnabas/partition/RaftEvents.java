@@ -183,15 +183,15 @@ final class RaftEvents {
                 : "broker " + last + ", the former leader, does not answer";
     }
 
-    /** Reports a change of the voters as soon as it is in the log, committed or not. Only the leader reports it. */
-    private void reportVoters(RaftNode node, boolean leads) {
+    /** Reports a change of the voters as soon as it is in the log, committed or not. Only one replica reports it. */
+    private void reportVoters(RaftNode node, boolean isTheReporter) {
         Membership before = membership;
         Membership now = node.membership();
         if (now.equals(before)) {
             return;
         }
         membership = now;
-        if (before != null && leads) {
+        if (before != null && isTheReporter) {
             events.emit(event(EventKind.VOTERS_CHANGED, "the replicas are being moved, or a broker has a new disk")
                     .with("from", brokers(before))
                     .with("to", brokers(now)));

@@ -42,4 +42,13 @@ class LagTest {
 
         assertThat(lag.status(null, 2000, -1).offsetsPerSecond()).isEqualTo(100);
     }
+
+    @Test
+    void aLongPauseDoesNotCountForTheTrend() {
+        lag.onResponse(0, 0, 0, 1000);
+        lag.onCommitted(0, 0);
+        lag.onCommitted(0, 3_600_000);
+        lag.onCommitted(200, 3_602_000);
+        assertThat(lag.status(null, 3_602_000, -1).offsetsPerSecond()).isEqualTo(100);
+    }
 }

@@ -66,7 +66,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
 
     private MetadataImage image = MetadataImage.EMPTY;
 
-    /** The other partitions of {@link #image} that are to be copied, and have a replica on this broker. */
+    /** The partitions of {@link #image} that are to be copied, and whose replica on this broker does not lead. */
     private Map<PartitionId, MirroredTopic> notLed = new HashMap<>();
 
     /** The brokers that share a partition of the mirror with this one. */
@@ -76,7 +76,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
     private @Nullable String pause;
 
     private long seenLeadershipChanges;
-    private boolean hasFetchedSinceTick;
+    private boolean gotRecordsSinceTick;
     private boolean hasWaitingPartitions;
     private boolean isReporting;
     private volatile boolean hasEnded;
@@ -149,12 +149,12 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         throttle.advance(bytesPerSecond, actor.nowMs());
         pause = bytesPerSecond == 0
                 ? "the mirror is paused with --throttle 0"
-                : fullDisks.current(hasFetchedSinceTick).stream()
+                : fullDisks.current(gotRecordsSinceTick).stream()
                         .filter(replicaBrokers::contains)
                         .findFirst()
                         .map(broker -> "the disk of broker " + broker + " is fuller than barnabas.balance.disk-limit")
                         .orElse(null);
-        hasFetchedSinceTick = false;
+        gotRecordsSinceTick = false;
         if (wasHeldBack) {
             partitions.values().forEach(PartitionCopier::onHeldBack);
             source.resume();
@@ -176,7 +176,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         hasWaitingPartitions = reason.isPresent();
     }
 
-    /** Returns whether they have changed. */
+    /** Returns whether the metadata have changed. */
     private boolean followMetadata() {
         MetadataImage newest = parts.cluster().image();
         if (newest.equals(image)) {
@@ -270,7 +270,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
         }
         byte[] bytes = response.batches().array();
         memory.hold(bytes);
-        hasFetchedSinceTick = true;
+        gotRecordsSinceTick = true;
         throttle.onFetched(chunk.bytes());
         bytesByTopic.merge(partition.topic(), (long) chunk.bytes(), Long::sum);
         copier(partition).onResponse(response, () -> {

@@ -40,7 +40,7 @@ final class PartitionCopier {
     private final PartitionId id;
     private final TopicPartition atSource;
     private final MirroredTopic topic;
-    private final CopyTarget replica;
+    private final CopyTarget target;
     private final int epoch;
     private final MirrorParts parts;
     private final Loop loop;
@@ -73,7 +73,7 @@ final class PartitionCopier {
         this.id = id;
         this.atSource = new TopicPartition(id.topic(), id.partition());
         this.topic = topic;
-        this.replica = replica.copyTarget();
+        this.target = replica.copyTarget();
         this.epoch = replica.snapshot().leaderEpoch();
         this.parts = parts;
         this.loop = source.loop();
@@ -96,7 +96,7 @@ final class PartitionCopier {
     }
 
     boolean isStillLeader() {
-        return replica.leadsIn(epoch);
+        return target.leadsIn(epoch);
     }
 
     /** Why the partition must not be copied any more (rule Y12); null if it may. */
@@ -121,7 +121,7 @@ final class PartitionCopier {
     private void askReplica() {
         if (!isAskingReplica) {
             isAskingReplica = true;
-            replica.end()
+            target.end()
                     .toCompletableFuture()
                     .completeOnTimeout(Optional.empty(), SILENCE_MAX_MS, TimeUnit.MILLISECONDS)
                     .thenAccept(end -> loop.execute(() -> onEnd(end)));
@@ -160,7 +160,7 @@ final class PartitionCopier {
         if (current.isCopying()) {
             copiedMs = respondedMs;
             lag.onResponse(response.sentMs(), respondedMs, response.logStart(), response.highWatermark());
-            lag.onCommitted(replica.highWatermark(), respondedMs);
+            lag.onCommitted(target.highWatermark(), respondedMs);
         }
         if (step.append() == null) {
             release.run();
@@ -176,7 +176,7 @@ final class PartitionCopier {
     private void append(CopyPlan madeBy, CopyPlan.Append append, Runnable release) {
         CopyTarget.Copy copy = new CopyTarget.Copy(
                 epoch, append.expectedEnd(), append.batches(), append.sourceStart(), append.missedOffsets() > 0);
-        replica.copy(copy)
+        target.copy(copy)
                 .thenAccept(result -> loop.execute(() -> {
                     release.run();
                     onCopied(madeBy, append, result);
@@ -271,7 +271,7 @@ final class PartitionCopier {
     }
 
     CopyStatus status() {
-        lag.onCommitted(replica.highWatermark(), loop.nowMs());
+        lag.onCommitted(target.highWatermark(), loop.nowMs());
         long timestamp = plan == null ? BatchHeader.NO_TIMESTAMP : plan.lastTimestamp();
         return lag.status(
                 waitsFor(),
@@ -306,6 +306,6 @@ final class PartitionCopier {
     }
 
     private boolean isCommitting() {
-        return plan != null && plan.end() > replica.highWatermark();
+        return plan != null && plan.end() > target.highWatermark();
     }
 }

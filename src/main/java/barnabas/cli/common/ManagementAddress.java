@@ -95,7 +95,7 @@ public class ManagementAddress {
     }
 
     public Answer get(String path) throws InterruptedException {
-        return ask(request(path).GET());
+        return ask(request(path).GET(), ANSWER_MAX);
     }
 
     /** The same requests for the checks that a broker can also make itself. */
@@ -115,24 +115,27 @@ public class ManagementAddress {
     }
 
     public Answer post(String path, String json) throws InterruptedException {
-        return sendJson("POST", path, json);
+        return post(path, json, ANSWER_MAX);
+    }
+
+    public Answer post(String path, String json, Duration answerMax) throws InterruptedException {
+        return ask(withJson("POST", path, json), answerMax);
     }
 
     public Answer patch(String path, String json) throws InterruptedException {
-        return sendJson("PATCH", path, json);
+        return ask(withJson("PATCH", path, json), ANSWER_MAX);
     }
 
-    private Answer sendJson(String method, String path, String json) throws InterruptedException {
-        return ask(
-                request(path).header("Content-Type", "application/json").method(method, BodyPublishers.ofString(json)));
+    private HttpRequest.Builder withJson(String method, String path, String json) {
+        return request(path).header("Content-Type", "application/json").method(method, BodyPublishers.ofString(json));
     }
 
     public Answer delete(String path) throws InterruptedException {
-        return ask(request(path).DELETE());
+        return ask(request(path).DELETE(), ANSWER_MAX);
     }
 
-    private Answer ask(HttpRequest.Builder request) throws InterruptedException {
-        HttpResponse<String> answer = send(request.timeout(ANSWER_MAX), BodyHandlers.ofString());
+    private Answer ask(HttpRequest.Builder request, Duration answerMax) throws InterruptedException {
+        HttpResponse<String> answer = send(request.timeout(answerMax), BodyHandlers.ofString());
         JsonNode body = parse(answer.body());
         return new Answer(
                 answer.statusCode(), body, answer.statusCode() == OK ? null : error(answer.statusCode(), body));

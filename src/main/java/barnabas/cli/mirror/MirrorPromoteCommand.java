@@ -11,6 +11,7 @@ import barnabas.cli.common.Terminal;
 import barnabas.management.mirrors.MirrorViews;
 import barnabas.management.mirrors.MirrorViews.Mirror;
 import barnabas.management.mirrors.MirrorViews.Promotion;
+import barnabas.management.mirrors.MirrorsApi;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -115,7 +116,8 @@ final class MirrorPromoteCommand extends Subcommand {
         String request = Format.json(fields);
         boolean hasShownWait = false;
         while (true) {
-            ManagementAddress.Answer answer = management.post(MirrorCommand.path(name) + "/promotion", request);
+            ManagementAddress.Answer answer =
+                    management.post(MirrorCommand.path(name) + "/promotion", request, MirrorsApi.PROMOTION_MAX);
             if (answer.status() != HttpURLConnection.HTTP_CONFLICT) {
                 return answer.as(Promotion.class);
             }

@@ -69,7 +69,7 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
                         .thenApply(done -> forced);
     }
 
-    /** The source may have committed them, and whoever saves the lost records has to begin there. */
+    /** The source may have committed these transactions. Whoever saves the lost records has to begin at the first. */
     private List<String> openTransactions(MirrorReports reports) {
         return reports.partitions().values().stream()
                 .filter(report -> asked.includes(report.topic()) && !report.isPromoted())

@@ -31,10 +31,10 @@ import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
 import barnabas.model.FeatureLevel;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.duration.FiniteDuration;
@@ -42,7 +42,7 @@ import scala.concurrent.duration.FiniteDuration;
 /** Creates, describes, changes, promotes and deletes mirrors (rule Y23). A mirror creates any topic, so it needs the cluster's ACLs. */
 public final class MirrorsApi implements Subject {
     /** Longer than all waits of an attempt. The server's own limit would hide what was found after the promotion. */
-    private static final FiniteDuration PROMOTION_MAX = FiniteDuration.apply(2, TimeUnit.MINUTES);
+    public static final Duration PROMOTION_MAX = Duration.ofMinutes(2);
 
     private final MirrorParts parts;
     private final ControllerRequests controller;
@@ -70,7 +70,8 @@ public final class MirrorsApi implements Subject {
     }
 
     private Route promote(HttpRequest request, String name) {
-        return Directives.withRequestTimeout(PROMOTION_MAX, () -> new JsonPost(PromotionRequest.FIELDS)
+        FiniteDuration timeout = FiniteDuration.fromNanos(PROMOTION_MAX.toNanos());
+        return Directives.withRequestTimeout(timeout, () -> new JsonPost(PromotionRequest.FIELDS)
                 .route(request, body -> new MirrorPromotion(parts, controller, find(name), PromotionRequest.parse(body))
                         .promote(request)));
     }
