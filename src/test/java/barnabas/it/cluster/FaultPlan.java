@@ -25,6 +25,10 @@ final class FaultPlan {
             return new Step(fault, null, 0, 0, lasts, Duration.ZERO);
         }
 
+        Step inFirstPartition() {
+            return new Step(first, second, 0, choice, lasts, calm);
+        }
+
         @Override
         public String toString() {
             return first + (second == null ? "" : "+" + second) + " partition=" + partition + " choice=" + choice

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import barnabas.cli.CommandRun;
+import barnabas.model.InternalTopicNames;
 import barnabas.store.S3Server;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
@@ -208,8 +209,9 @@ class SoakIT {
         cluster.configureTopic(topic, Map.of("barnabas.leader.racks", "rack-" + (1 + faults % BROKERS)));
     }
 
-    private void pass(FaultPlan.Step step) throws Exception {
+    private void pass(FaultPlan.Step planned) throws Exception {
         String target = MixedWorkload.TARGETS.get(faults++ % MixedWorkload.TARGETS.size());
+        FaultPlan.Step step = target.equals(InternalTopicNames.SCHEMAS) ? planned.inFirstPartition() : planned;
         String what = step + " of " + target;
         System.out.println(Instant.now() + " begins " + what);
         if (step.first() == Fault.WIPE_FOLLOWER) {

@@ -298,8 +298,11 @@ class MirrorFaultsIT {
         cluster.configureTopic("eras", Map.of("remote.storage.enable", "true"));
         for (int end = 10; end <= 30; end += 10) {
             if (end == 30) {
-                CommandRun.of("topic replicate eras 2 --bootstrap " + cluster.bootstrap())
-                        .succeeded();
+                cluster.admin()
+                        .alterPartitionReassignments(
+                                Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(1, 2)))))
+                        .all()
+                        .get();
                 await().until(() ->
                         cluster.describe("eras").partitions().get(0).replicas().size() == 2);
             }
