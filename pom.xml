@@ -19,37 +19,41 @@
     <!-- The time of all files in jars and packages, so that two builds of one commit are identical. It changes with
          each release: Java compares it to find out whether its class archive still matches the jars. -->
     <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <scala.binary>2.13</scala.binary>
+    <!-- Later versions of Akka and its modules are not yet under the Apache license. -->
     <akka.version>2.8.5</akka.version>
-    <prometheus.version>1.3.10</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <akka-http.version>10.5.3</akka-http.version>
     <akka-management.version>1.4.0</akka-management.version>
-    <kafka.version>4.3.1</kafka.version>
-    <jackson.version>2.21.8</jackson.version>
+    <!-- Brokers use internal classes of this line of Kafka, which 4.4 has moved. The client works with both. -->
+    <kafka.version>4.3.2</kafka.version>
+    <!-- Akka needs Jackson 2. So does json-schema-validator 2, unlike its version 3. -->
+    <jackson.version>2.23.1</jackson.version>
     <avro.version>1.12.2</avro.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <wire.version>7.2.2</wire.version>
-    <aws.version>2.59.7</aws.version>
-    <lz4.version>1.11.4</lz4.version>
+    <aws.version>2.61.10</aws.version>
+    <lz4.version>1.17.1</lz4.version>
     <picocli.version>4.7.7</picocli.version>
-    <logback.version>1.5.20</logback.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <junit.version>5.14.1</junit.version>
+    <logback.version>1.6.10</logback.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <!-- From 1.10 on, jqwik restricts how it may be used. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <jmh.version>1.37</jmh.version>
-    <archunit.version>1.4.2</archunit.version>
-    <pebble.version>4.0.0</pebble.version>
-    <htmx.version>2.0.8</htmx.version>
+    <archunit.version>1.5.1</archunit.version>
+    <pebble.version>4.2.2</pebble.version>
+    <htmx.version>2.0.11</htmx.version>
     <uplot.version>1.6.30</uplot.version>
-    <jsoup.version>1.21.2</jsoup.version>
-    <selenium.version>4.38.0</selenium.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <nullaway.version>0.12.10</nullaway.version>
-    <palantir.version>2.50.0</palantir.version>
+    <jsoup.version>1.24.1</jsoup.version>
+    <selenium.version>4.55.0</selenium.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <palantir.version>2.103.0</palantir.version>
     <class-archive.skip>false</class-archive.skip>
     <!-- The archive, the Debian package and the jars for applications. -->
     <packages.skip>false</packages.skip>
@@ -289,7 +293,7 @@
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
-      <version>1.8</version>
+      <version>1.9</version>
     </dependency>
     <!-- For the tokens of OAuth. -->
     <dependency>
@@ -308,7 +312,7 @@
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
-      <version>4.0.2</version>
+      <version>5.0.0</version>
     </dependency>
     <!-- For /metrics. The samples are computed at each request. -->
     <dependency>
@@ -403,7 +407,7 @@
     <dependency>
       <groupId>com.squareup.okio</groupId>
       <artifactId>okio-jvm</artifactId>
-      <version>3.18.2</version>
+      <version>3.19.0</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -414,7 +418,7 @@
     <dependency>
       <groupId>org.jetbrains.kotlin</groupId>
       <artifactId>kotlin-stdlib</artifactId>
-      <version>2.0.21</version>
+      <version>2.5.0</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -546,14 +550,14 @@
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
-      <version>3.50.3.0</version>
+      <version>3.55.0.0</version>
       <scope>test</scope>
     </dependency>
     <!-- For tests of the YAML files in deploy/. -->
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.5</version>
+      <version>2.7</version>
       <scope>test</scope>
     </dependency>
     <!-- For tests of the console's HTML. -->
@@ -619,8 +623,31 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <id>tool-versions</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
@@ -650,7 +677,8 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=barnabas -Xep:NullAway:ERROR -Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EqualsGetClass:OFF</arg>
+                <!-- MixedMutabilityReturnType objects to a method that returns List.of() when it has nothing to collect. -->
+                <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=barnabas -Xep:NullAway:ERROR -Xep:StringSplitter:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EqualsGetClass:OFF</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -660,7 +688,7 @@
               <compilerArgs combine.children="append">
                 <!-- A test may be interrupted while it closes a resource. It ends then anyway. -->
                 <arg>-Xlint:-try</arg>
-                <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=barnabas -Xep:NullAway:OFF -Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF</arg>
+                <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=barnabas -Xep:NullAway:OFF -Xep:StringSplitter:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:FutureReturnValueIgnored:OFF</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -669,7 +697,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>2.44.3</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <palantirJavaFormat>
@@ -691,7 +719,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <forkCount>${unit-tests.forks}</forkCount>
           <!-- This order happens to put the slow classes first. Otherwise the simulation would run last, and alone. -->
@@ -713,7 +741,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <excludes>
             <exclude>barnabas/testkit/**</exclude>
@@ -735,7 +763,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <!-- Serializers import these files without registering them (rule R15). The classes are not needed. -->
@@ -752,7 +780,7 @@
                 <artifactItem>
                   <groupId>com.google.api.grpc</groupId>
                   <artifactId>proto-google-common-protos</artifactId>
-                  <version>2.63.1</version>
+                  <version>2.85.0</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -1171,7 +1199,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>client</id>
@@ -1216,7 +1244,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>-Xmx${it.heap} ${test.jvm} ${it.jit}</argLine>
           <!-- Not the broker's jar, which lacks the test kit. -->

@@ -5,11 +5,11 @@
 # The configuration is /etc/barnabas/node.conf and the environment variables BARNABAS_... in
 # src/main/resources/application.conf. The data is in /var/lib/barnabas. In a StatefulSet, the broker's id follows from
 # the pod's number, see entrypoint.
-FROM eclipse-temurin:17-jre AS unpacked
+FROM eclipse-temurin:25-jre AS unpacked
 COPY target/barnabas-*.tar.gz /tmp/
 RUN mkdir /opt/barnabas && tar -xzf /tmp/barnabas-*.tar.gz -C /opt/barnabas --strip-components=1
 
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 
 # Kubernetes needs a numeric user id to check that it is not root.
 RUN groupadd --system --gid 10001 barnabas \

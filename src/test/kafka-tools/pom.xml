@@ -9,7 +9,7 @@
   <packaging>pom</packaging>
   <properties>
     <!-- The build that calls this one says otherwise when it has another. -->
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.3.2</kafka.version>
     <!-- The oldest clients that Kafka 4 serves. -->
     <old-kafka.version>2.1.1</old-kafka.version>
   </properties>
@@ -35,7 +35,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <phase>package</phase>

@@ -31,7 +31,7 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <!-- One of the options that spark-submit adds for Java 17. -->
+              <!-- One of the options that spark-submit adds. -->
               <Add-Opens>java.base/sun.nio.ch</Add-Opens>
             </manifestEntries>
           </archive>

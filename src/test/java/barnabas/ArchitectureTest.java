@@ -135,10 +135,12 @@ class ArchitectureTest {
     /** Otherwise a simulation would test a path that no broker takes. */
     @Test
     void aBrokerCreatesEachInputOfRaft() {
-        assertThat(classes.get(Input.class).getAllSubclasses()).isNotEmpty().allSatisfy(input -> assertThat(
-                        input.getConstructors())
-                .as("constructors of %s that the main code uses", input.getName())
-                .anyMatch(constructor -> !constructor.getAccessesToSelf().isEmpty()));
+        assertThat(classes.get(Input.class).getAllSubclasses())
+                .isNotEmpty()
+                .allSatisfy(input -> assertThat(input.getConstructors())
+                        .as("constructors of %s that the main code uses", input.getName())
+                        .anyMatch(
+                                constructor -> !constructor.getAccessesToSelf().isEmpty()));
     }
 
     /** The same for the other state machines, whose inputs are the methods that return a step. */

@@ -26,8 +26,10 @@ class HiddenExceptionsTest {
                         }))
                 .isInstanceOf(ConditionTimeoutException.class);
 
-        assertThat(reported).singleElement().satisfies(report -> assertThat(report)
-                .hasMessageContaining("the topic is in sync")
-                .hasRootCauseMessage("Connection refused"));
+        assertThat(reported)
+                .singleElement()
+                .satisfies(report -> assertThat(report)
+                        .hasMessageContaining("the topic is in sync")
+                        .hasRootCauseMessage("Connection refused"));
     }
 }

@@ -15,22 +15,19 @@ class ReportsTest {
             "Tests run: 3, Failures: 0, Errors: 0, Skipped: 1, Time elapsed: 12.5 s -- in " + CLASS + "\n";
     private static final String FAILED =
             "Tests run: 3, Failures: 1, Errors: 1, Skipped: 0, Time elapsed: 70.1 s <<< FAILURE! -- in " + CLASS + "\n";
-    private static final String TIMEOUT =
-            """
+    private static final String TIMEOUT = """
             barnabas.it.SomeIT.waits -- Time elapsed: 60.1 s <<< FAILURE!
             java.lang.AssertionError: the clients do not continue
             \tat barnabas.it.SomeIT.waits(SomeIT.java:20)
             Caused by: org.awaitility.core.ConditionTimeoutException: not within 1 minute
             """;
-    private static final String SLOW_START =
-            """
+    private static final String SLOW_START = """
             barnabas.it.SomeIT -- Time elapsed: 60.1 s <<< ERROR!
             java.lang.IllegalStateException:\s
             A broker did not start within 60 s. Its log broker.log ends with:
             Caused by: a line of that log
             """;
-    private static final String WRONG =
-            """
+    private static final String WRONG = """
             barnabas.it.SomeIT.reads -- Time elapsed: 0.1 s <<< FAILURE!
             org.opentest4j.AssertionFailedError: expected no java.util.concurrent.TimeoutException
             """;

@@ -13,7 +13,7 @@
   <artifactId>spring</artifactId>
   <version>1</version>
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <argLine>-Xmx256m</argLine>
   </properties>
   <dependencies>

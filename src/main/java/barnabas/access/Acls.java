@@ -153,10 +153,11 @@ public final class Acls {
     /** Only an ALLOW implies other operations, a DENY does not. */
     private static boolean implies(AclOperation allowed, AclOperation wanted) {
         return switch (wanted) {
-            case DESCRIBE -> allowed == AclOperation.READ
-                    || allowed == AclOperation.WRITE
-                    || allowed == AclOperation.DELETE
-                    || allowed == AclOperation.ALTER;
+            case DESCRIBE ->
+                allowed == AclOperation.READ
+                        || allowed == AclOperation.WRITE
+                        || allowed == AclOperation.DELETE
+                        || allowed == AclOperation.ALTER;
             case DESCRIBE_CONFIGS -> allowed == AclOperation.ALTER_CONFIGS;
             default -> false;
         };

@@ -13,4 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param tokens checks the tokens of {@code OAUTHBEARER}; null without it
  */
 public record Authentication(
-        List<String> mechanisms, KnownUsers users, Duration sessionMax, @Nullable BearerTokens tokens) {}
+        List<String> mechanisms,
+        KnownUsers users,
+        Duration sessionMax,
+        @Nullable BearerTokens tokens) {}

@@ -74,7 +74,7 @@ public final class Credentials {
     }
 
     static boolean same(ScramCredential one, ScramCredential other) {
-        return one == other || MessageDigest.isEqual(one.storedKey(), other.storedKey());
+        return one.equals(other) || MessageDigest.isEqual(one.storedKey(), other.storedKey());
     }
 
     private static ScramFormatter formatter(ScramMechanism mechanism) {

@@ -23,15 +23,15 @@ final class RecentPasswords {
     private static final String MAC = "HmacSHA256";
     private static final int KEY_BYTES = 32;
 
-    private record Entry(Proof proof, long untilNanos) {}
+    private record Remembered(Proof proof, long untilNanos) {}
 
     private final LongSupplier nanoTime;
     private final SecretKeySpec key;
-    private final Map<String, Entry> entries = new LinkedHashMap<>() {
+    private final Map<String, Remembered> entries = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Entry> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, Remembered> eldest) {
             return size() > MAX;
         }
     };
@@ -44,13 +44,13 @@ final class RecentPasswords {
     }
 
     synchronized void add(Proof proof, String password) {
-        entries.put(hash(proof.user(), password), new Entry(proof, nanoTime.getAsLong() + TTL_NANOS));
+        entries.put(hash(proof.user(), password), new Remembered(proof, nanoTime.getAsLong() + TTL_NANOS));
     }
 
     /** What the password has proved; null if it is not remembered. */
     synchronized @Nullable Proof find(String user, String password) {
         String hash = hash(user, password);
-        Entry entry = entries.get(hash);
+        Remembered entry = entries.get(hash);
         if (entry != null && nanoTime.getAsLong() - entry.untilNanos() >= 0) {
             entries.remove(hash);
             return null;

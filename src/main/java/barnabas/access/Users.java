@@ -60,12 +60,14 @@ public final class Users {
 
     /** The numbers of iterations of all credentials for a mechanism, in ascending order. */
     int[] iterations(ScramMechanism mechanism) {
-        return iterations.computeIfAbsent(mechanism, wanted -> credentials.values().stream()
-                .map(own -> own.get(wanted))
-                .filter(Objects::nonNull)
-                .mapToInt(ScramCredential::iterations)
-                .sorted()
-                .toArray());
+        return iterations.computeIfAbsent(
+                mechanism,
+                wanted -> credentials.values().stream()
+                        .map(own -> own.get(wanted))
+                        .filter(Objects::nonNull)
+                        .mapToInt(ScramCredential::iterations)
+                        .sorted()
+                        .toArray());
     }
 
     /** Calls {@code each} for every credential. */

@@ -66,7 +66,7 @@ final class EvenOut {
     /** Partitions cannot move while they are moving or lack a replica. That is no reason to call a load stuck. */
     private void reportRest() {
         if (!brokers.isEmpty() && loads.isAtRest()) {
-            BrokerLoad fullest = brokers.get(brokers.size() - 1);
+            BrokerLoad fullest = brokers.getLast();
             if (band.separates(fullest, brokers.get(0))) {
                 loads.stuck(
                         null,
@@ -130,7 +130,7 @@ final class EvenOut {
     private double merit(PartitionLoad partition, int surplus, BrokerLoad to) {
         return switch (measure) {
             case REPLICA_COUNT -> surplus;
-                // A leadership that returns to its preferred replica changes no metadata.
+            // A leadership that returns to its preferred replica changes no metadata.
             case LEADER_COUNT -> partition.replicas.get(0).equals(to.id) ? 1 : 0;
             case DISK_USE, BYTES_IN, LEADER_BYTES_OUT -> measure.of(partition, to);
         };

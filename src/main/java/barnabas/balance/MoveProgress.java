@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param stall null while the move makes progress
  */
 public record MoveProgress(
-        List<BrokerId> receivers, long copiedBytes, @Nullable MoveThrottle throttle, @Nullable Stall stall) {
+        List<BrokerId> receivers,
+        long copiedBytes,
+        @Nullable MoveThrottle throttle,
+        @Nullable Stall stall) {
     /**
      * Why a move makes no progress.
      *

@@ -27,13 +27,13 @@ final class MoveSchedule {
     private static List<Move> allowed(Plan whole, Facts facts) {
         return switch (facts.policy().mode()) {
             case ON -> whole.moves();
-            case REPAIR -> whole.moves().stream()
-                    .filter(move -> !move.reason().evensOut())
-                    .toList();
-                // What operators have asked for must not build on repairs that will not happen.
-            case OFF -> whole.moves().isEmpty()
-                    ? List.of()
-                    : Planner.plan(facts, BalanceMode.OFF).moves();
+            case REPAIR ->
+                whole.moves().stream().filter(move -> !move.reason().evensOut()).toList();
+            // What operators have asked for must not build on repairs that will not happen.
+            case OFF ->
+                whole.moves().isEmpty()
+                        ? List.of()
+                        : Planner.plan(facts, BalanceMode.OFF).moves();
         };
     }
 

@@ -104,9 +104,10 @@ public final class UsageHistory {
             if (disk != null) {
                 disks.put(broker, new ReportedDisk(disk, round));
             }
-            report.partitions().forEach((partition, led) -> partitions
-                    .computeIfAbsent(partition, first -> new Watched())
-                    .add(led, nowMs));
+            report.partitions()
+                    .forEach((partition, led) -> partitions
+                            .computeIfAbsent(partition, first -> new Watched())
+                            .add(led, nowMs));
         });
         disks.values().removeIf(reported -> round - reported.round() >= DISK_ROUNDS);
         if (!image.equals(lastImage) || partitions.size() > knownBefore) {

@@ -41,12 +41,11 @@ public sealed class ClientException extends KafkaException permits CommitTimeout
     }
 
     static ClientException of(Failure failure) {
-        Advice advice =
-                switch (failure.remedy()) {
-                    case RETRY -> Advice.RETRY;
-                    case GIVE_UP -> Advice.GIVE_UP;
-                    case UNKNOWN_OUTCOME -> Advice.OUTCOME_UNKNOWN;
-                };
+        Advice advice = switch (failure.remedy()) {
+            case RETRY -> Advice.RETRY;
+            case GIVE_UP -> Advice.GIVE_UP;
+            case UNKNOWN_OUTCOME -> Advice.OUTCOME_UNKNOWN;
+        };
         return new ClientException(advice, failure.message(), failure.partition(), failure.offset(), failure.cause());
     }
 
@@ -67,12 +66,11 @@ public sealed class ClientException extends KafkaException permits CommitTimeout
         if (!(cause instanceof ClientException known)) {
             return Failure.of(Failure.Remedy.GIVE_UP, String.valueOf(cause), cause);
         }
-        Failure.Remedy remedy =
-                switch (known.advice) {
-                    case RETRY -> Failure.Remedy.RETRY;
-                    case GIVE_UP -> Failure.Remedy.GIVE_UP;
-                    case OUTCOME_UNKNOWN -> Failure.Remedy.UNKNOWN_OUTCOME;
-                };
+        Failure.Remedy remedy = switch (known.advice) {
+            case RETRY -> Failure.Remedy.RETRY;
+            case GIVE_UP -> Failure.Remedy.GIVE_UP;
+            case OUTCOME_UNKNOWN -> Failure.Remedy.UNKNOWN_OUTCOME;
+        };
         return new Failure(remedy, String.valueOf(known.getMessage()), known.partition, known.offset, known.getCause());
     }
 

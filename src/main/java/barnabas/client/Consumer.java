@@ -243,9 +243,11 @@ public final class Consumer {
     /** Commits the offset of each record, and then emits the record. Drops records whose offset is not committed. */
     static <K, V> Flow<CommittableMessage<K, V>, ConsumerRecord<K, V>, NotUsed> committedFirst() {
         return Flow.<CommittableMessage<K, V>>create()
-                .mapAsync(1, message -> message.committableOffset()
-                        .commitIfOwned()
-                        .thenApply(committed -> Pair.create(committed, message.record())))
+                .mapAsync(
+                        1,
+                        message -> message.committableOffset()
+                                .commitIfOwned()
+                                .thenApply(committed -> Pair.create(committed, message.record())))
                 .filter(Pair::first)
                 .map(Pair::second);
     }

@@ -407,8 +407,9 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
             case "earliest" -> ConsumeOptions.Reset.EARLIEST;
             case "latest" -> ConsumeOptions.Reset.LATEST;
             case "none" -> ConsumeOptions.Reset.NONE;
-            default -> throw ClientException.giveUp(
-                    "auto.offset.reset=" + policy + " is invalid: use earliest, latest or none", null);
+            default ->
+                throw ClientException.giveUp(
+                        "auto.offset.reset=" + policy + " is invalid: use earliest, latest or none", null);
         };
     }
 }

@@ -86,14 +86,14 @@ public final class RestrictedConsumer {
         if (committed != null) {
             return committed.offset();
         }
-        long timestamp =
-                switch (reset) {
-                    case EARLIEST -> Locator.EARLIEST;
-                    case LATEST -> Locator.LATEST;
-                    case NONE -> throw ClientException.giveUp(
-                            "partition=" + partition + " has no offset to start from, and auto.offset.reset=none",
-                            new NoOffsetForPartitionException(partition));
-                };
+        long timestamp = switch (reset) {
+            case EARLIEST -> Locator.EARLIEST;
+            case LATEST -> Locator.LATEST;
+            case NONE ->
+                throw ClientException.giveUp(
+                        "partition=" + partition + " has no offset to start from, and auto.offset.reset=none",
+                        new NoOffsetForPartitionException(partition));
+        };
         return offsetsAt(Set.of(partition), timestamp).getOrDefault(partition, -1L);
     }
 

@@ -73,14 +73,12 @@ final class SourceEnding {
 
     /** Whether the source leaves now. True once. */
     boolean tryLeave(Stream stream) {
-        boolean waits =
-                switch (wait) {
-                    case FOR_SHUTDOWN -> true;
-                    case FOR_RECORDS -> !stream.settled();
-                    case FOR_WORK, FOR_COMMITTERS -> !stream.settled()
-                            && (stream.hasCommitters() || stages > 0 || !quiet);
-                    case FOR_NOTHING -> false;
-                };
+        boolean waits = switch (wait) {
+            case FOR_SHUTDOWN -> true;
+            case FOR_RECORDS -> !stream.settled();
+            case FOR_WORK, FOR_COMMITTERS -> !stream.settled() && (stream.hasCommitters() || stages > 0 || !quiet);
+            case FOR_NOTHING -> false;
+        };
         boolean now = !left && !waits && !stream.committing();
         left |= now;
         return now;

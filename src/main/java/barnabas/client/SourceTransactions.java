@@ -44,8 +44,14 @@ final class SourceTransactions implements TransactionHandle {
             return CompletableFuture.failedFuture(SourceCommits.endedError());
         }
         List<TransactionalOffset> all = List.copyOf(offsets);
-        return pending.ask(loop, reply -> owner.consumption()
-                .commit(by, nextOffsets(all), () -> all.stream().allMatch(TransactionalOffset::isOwned), reply));
+        return pending.ask(
+                loop,
+                reply -> owner.consumption()
+                        .commit(
+                                by,
+                                nextOffsets(all),
+                                () -> all.stream().allMatch(TransactionalOffset::isOwned),
+                                reply));
     }
 
     private static Map<TopicPartition, OffsetAndMetadata> nextOffsets(Collection<TransactionalOffset> offsets) {

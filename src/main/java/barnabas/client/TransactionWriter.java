@@ -225,13 +225,14 @@ final class TransactionWriter<K, V> extends EnvelopeWriter<K, V, TransactionalOf
 
             @Override
             public void commit(TransactionalProducer by, Reply<Done> reply) {
-                source.commit(by, transaction.offsets(source)).whenComplete((done, refusal) -> actor().execute(() -> {
-                    if (refusal == null) {
-                        reply.done(done);
-                    } else {
-                        reply.failed(ClientException.failure(refusal));
-                    }
-                }));
+                source.commit(by, transaction.offsets(source))
+                        .whenComplete((done, refusal) -> actor().execute(() -> {
+                            if (refusal == null) {
+                                reply.done(done);
+                            } else {
+                                reply.failed(ClientException.failure(refusal));
+                            }
+                        }));
             }
         };
     }

@@ -35,7 +35,11 @@ final class BootstrapPromiseResponder {
      * @param leavesIt whether the requesting broker gets the promise
      * @param round 0 from the first release; {@code present} and {@code members} are null then
      */
-    record Answer(boolean leavesIt, long round, @Nullable List<String> present, @Nullable List<String> members) {
+    record Answer(
+            boolean leavesIt,
+            long round,
+            @Nullable List<String> present,
+            @Nullable List<String> members) {
         private static Answer of(Reply reply) {
             return new Answer(
                     reply.promised(), reply.round(), List.copyOf(reply.present()), List.copyOf(reply.members()));

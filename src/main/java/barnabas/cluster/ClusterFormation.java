@@ -26,7 +26,8 @@ final class ClusterFormation {
      * @param clusterId null while it belongs to no cluster
      * @param founders the voters with which its cluster was created
      */
-    record Introduced(Voter self, List<BrokerId> configured, @Nullable String clusterId, List<Voter> founders) {}
+    record Introduced(
+            Voter self, List<BrokerId> configured, @Nullable String clusterId, List<Voter> founders) {}
 
     sealed interface Step {}
 

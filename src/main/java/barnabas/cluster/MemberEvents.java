@@ -28,26 +28,25 @@ public final class MemberEvents {
 
     /** Empty for changes that concern this broker itself, or no broker. */
     public Optional<Event> of(ClusterDomainEvent event, long nowMs) {
-        if (event instanceof ClusterEvent.UnreachableMember unreachable) {
-            return of(EventKind.BROKER_DOUBTED, unreachable.member(), "it does not answer", nowMs);
-        } else if (event instanceof ClusterEvent.ReachableMember reachable) {
-            return of(EventKind.BROKER_BACK, reachable.member(), "it answers again", nowMs);
-        } else if (event instanceof ClusterEvent.MemberUp up) {
-            return of(EventKind.BROKER_JOINED, up.member(), "it has found the cluster", nowMs);
-        } else if (event instanceof ClusterEvent.MemberLeft left) {
-            return departure(left.member(), false, nowMs);
-        } else if (event instanceof ClusterEvent.MemberExited exited) {
-            return departure(exited.member(), false, nowMs);
-        } else if (event instanceof ClusterEvent.MemberDowned downed) {
-            return departure(downed.member(), true, nowMs);
-        } else if (event instanceof ClusterEvent.MemberRemoved removed) {
-            // Gossip can skip the steps before the removal.
-            Optional<Event> departure =
-                    departure(removed.member(), !removed.previousStatus().equals(MemberStatus.exiting()), nowMs);
-            departing.remove(removed.member().uniqueAddress());
-            return departure;
-        }
-        return Optional.empty();
+        return switch (event) {
+            case ClusterEvent.UnreachableMember unreachable ->
+                of(EventKind.BROKER_DOUBTED, unreachable.member(), "it does not answer", nowMs);
+            case ClusterEvent.ReachableMember reachable ->
+                of(EventKind.BROKER_BACK, reachable.member(), "it answers again", nowMs);
+            case ClusterEvent.MemberUp up ->
+                of(EventKind.BROKER_JOINED, up.member(), "it has found the cluster", nowMs);
+            case ClusterEvent.MemberLeft left -> departure(left.member(), false, nowMs);
+            case ClusterEvent.MemberExited exited -> departure(exited.member(), false, nowMs);
+            case ClusterEvent.MemberDowned downed -> departure(downed.member(), true, nowMs);
+            case ClusterEvent.MemberRemoved removed -> {
+                // Gossip can skip the steps before the removal.
+                Optional<Event> departure =
+                        departure(removed.member(), !removed.previousStatus().equals(MemberStatus.exiting()), nowMs);
+                departing.remove(removed.member().uniqueAddress());
+                yield departure;
+            }
+            default -> Optional.empty();
+        };
     }
 
     private Optional<Event> departure(Member member, boolean down, long nowMs) {

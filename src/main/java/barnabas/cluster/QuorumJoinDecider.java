@@ -104,8 +104,10 @@ public final class QuorumJoinDecider implements JoinDecider {
         this.status = StartStatus.of(system);
         this.requests = new SeedRequests(system);
         int required = system.settings().config().getInt(DiscoveryWatch.SETTINGS + "required-contact-point-nr");
-        this.promise = new BootstrapPromise(self.toString(), required, (low, high) -> ThreadLocalRandom.current()
-                .nextLong(low, high + 1));
+        this.promise = new BootstrapPromise(
+                self.toString(),
+                required,
+                (low, high) -> ThreadLocalRandom.current().nextLong(low, high + 1));
         Adapter.toTyped(system)
                 .systemActorOf(
                         BootstrapPromiseResponder.create(promise, this::members, this::nowMs),
@@ -285,7 +287,7 @@ public final class QuorumJoinDecider implements JoinDecider {
         CurrentClusterState state = cluster.state();
         Set<String> members = new HashSet<>();
         for (Member member : state.getMembers()) {
-            if (!state.getUnreachable().contains(member) && member.status() != MemberStatus.removed()) {
+            if (!state.getUnreachable().contains(member) && !member.status().equals(MemberStatus.removed())) {
                 members.add(member.address().toString());
             }
         }

@@ -142,8 +142,8 @@ final class RemotingConnection extends AbstractActorWithTimers {
             switch (signal) {
                 case PEER_READY -> onPeerReady();
                 case AKKA_READY -> onAkkaReady();
-                case DEADLINE -> close(
-                        "not authenticated after " + shared.settings().authenticationTimeout());
+                case DEADLINE ->
+                    close("not authenticated after " + shared.settings().authenticationTimeout());
             }
         } catch (ProtocolException refused) {
             close(String.valueOf(refused.getMessage()));

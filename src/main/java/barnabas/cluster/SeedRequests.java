@@ -41,9 +41,10 @@ public final class SeedRequests {
 
     /** The address of the broker at a seed; empty if it does not say. Never fails. */
     public CompletionStage<Optional<String>> nodeAt(String seed) {
-        return ask(seed).handle((response, silent) -> Optional.ofNullable(response)
-                .map(answer -> answer.body().path("selfNode").asText())
-                .filter(node -> !node.isEmpty()));
+        return ask(seed)
+                .handle((response, silent) -> Optional.ofNullable(response)
+                        .map(answer -> answer.body().path("selfNode").asText())
+                        .filter(node -> !node.isEmpty()));
     }
 
     /** Why a seed with an open port gives no answer; empty if it does, or is only slow. Never fails. */

@@ -10,8 +10,7 @@ final class FixedBrokerKeys {
     /**
      * The names in Kafka 4.3, except those of {@link ShareRows} and those that begin with one of the {@link #PREFIXES}.
      */
-    private static final Set<String> OF_KAFKA = words(
-            """
+    private static final Set<String> OF_KAFKA = words("""
             add.partitions.to.txn.retry.backoff.max.ms add.partitions.to.txn.retry.backoff.ms advertised.listeners
             alter.config.policy.class.name alter.log.dirs.replication.quota.window.num
             alter.log.dirs.replication.quota.window.size.seconds authorizer.class.name auto.create.topics.enable
@@ -92,8 +91,7 @@ final class FixedBrokerKeys {
      * Kafka can change these while it runs, and Barnabas cannot. They are refused, because operators who set them rely
      * on them.
      */
-    private static final Set<String> DYNAMIC_IN_KAFKA = words(
-            """
+    private static final Set<String> DYNAMIC_IN_KAFKA = words("""
             config.providers cordoned.log.dirs listener.security.protocol.map listeners metric.reporters principal.builder.class
             """);
 

@@ -45,7 +45,8 @@ interface Limits<T> {
     }
 
     /** Both ends are allowed. Null is no limit. */
-    record Between<T extends Comparable<T>>(@Nullable T least, @Nullable T most) implements Limits<T> {
+    record Between<T extends Comparable<T>>(
+            @Nullable T least, @Nullable T most) implements Limits<T> {
         @Override
         public @Nullable String violation(T value) {
             if (least != null && value.compareTo(least) < 0) {

@@ -191,13 +191,12 @@ public final class TopicConfigs {
 
     private static TopicSettings.Compression compression(Layers topic) {
         String type = topic.value(TopicRows.COMPRESSION_TYPE);
-        int level =
-                switch (type) {
-                    case "gzip" -> topic.value(TopicRows.GZIP_LEVEL);
-                    case "lz4" -> topic.value(TopicRows.LZ4_LEVEL);
-                    case "zstd" -> topic.value(TopicRows.ZSTD_LEVEL);
-                    default -> 0;
-                };
+        int level = switch (type) {
+            case "gzip" -> topic.value(TopicRows.GZIP_LEVEL);
+            case "lz4" -> topic.value(TopicRows.LZ4_LEVEL);
+            case "zstd" -> topic.value(TopicRows.ZSTD_LEVEL);
+            default -> 0;
+        };
         return new TopicSettings.Compression(type, level);
     }
 

@@ -34,8 +34,9 @@ final class TopicValidators {
             List<?> replicas = (List<?>) value;
             boolean all = replicas.size() == 1 && replicas.get(0).equals("*");
             if (!all
-                    && !replicas.stream().allMatch(replica -> REPLICA.matcher(replica.toString())
-                            .matches())) {
+                    && !replicas.stream()
+                            .allMatch(replica ->
+                                    REPLICA.matcher(replica.toString()).matches())) {
                 throw new ConfigException(name, value, name + " takes '*' for all replicas, or a list such as " + this);
             }
         }

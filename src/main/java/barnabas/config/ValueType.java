@@ -73,12 +73,15 @@ record ValueType<T>(ConfigDef.Type ofKafka, BiFunction<Config, String, T> reader
     static final ValueType<String> CAPITALS = new ValueType<>(
             ConfigDef.Type.STRING, (node, path) -> node.getString(path).toUpperCase(Locale.ROOT), TEXT.converter());
 
-    static final ValueType<List<String>> LIST =
-            new ValueType<>(ConfigDef.Type.LIST, Config::getStringList, parsed -> ((List<?>) parsed)
-                    .stream().map(String::valueOf).toList());
+    static final ValueType<List<String>> LIST = new ValueType<>(
+            ConfigDef.Type.LIST,
+            Config::getStringList,
+            parsed -> ((List<?>) parsed).stream().map(String::valueOf).toList());
 
-    static final ValueType<List<Integer>> INTEGERS =
-            new ValueType<>(ConfigDef.Type.LIST, Config::getIntList, parsed -> ((List<?>) parsed)
+    static final ValueType<List<Integer>> INTEGERS = new ValueType<>(
+            ConfigDef.Type.LIST,
+            Config::getIntList,
+            parsed -> ((List<?>) parsed)
                     .stream().map(each -> Integer.valueOf(String.valueOf(each))).toList());
 
     /** Settings with names that the user chooses. */

@@ -88,7 +88,7 @@ final class Follower extends Role {
         }
         long end = append.batches().isEmpty()
                 ? append.previous().endOffset()
-                : append.batches().get(append.batches().size() - 1).nextOffset();
+                : append.batches().getLast().nextOffset();
         verified = Math.max(verified, end);
         leaderCommit = Math.max(leaderCommit, append.commit());
         commit();

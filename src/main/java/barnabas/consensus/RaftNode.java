@@ -125,53 +125,54 @@ public final class RaftNode {
     }
 
     private Role dispatch(Input input) {
-        if (input instanceof Input.Received received) {
-            return receive(received.message(), received.session());
-        } else if (input instanceof Input.Written written) {
-            return state.log.onWritten(written.generation(), written.endOffset()) ? role.onStorageProgress() : role;
-        } else if (input instanceof Input.Flushed flushed) {
-            return state.log.onFlushed(flushed.generation(), flushed.endOffset()) ? role.onStorageProgress() : role;
-        } else if (input instanceof Input.Propose propose) {
-            return role.onPropose(propose);
-        } else if (input instanceof Input.BatchesSent fed) {
-            return role.onBatchesSent(fed);
-        } else if (input instanceof Input.StateStored stored) {
-            state.onStored(stored.sequence());
-            return role.onStorageProgress();
-        } else if (input instanceof Input.CutDone done) {
-            state.log.onRebuilt(done.generation());
-            return role.onStorageProgress();
-        } else if (input instanceof Input.ResetDone done) {
-            state.onResetDone(done.generation());
-            return role.onStorageProgress();
-        } else if (input instanceof Input.LeaderAnnounced announced) {
-            return onLeaderAnnounced(announced);
-        } else {
-            return onCommand(input);
-        }
+        return switch (input) {
+            case Input.Received received -> receive(received.message(), received.session());
+            case Input.Written written ->
+                state.log.onWritten(written.generation(), written.endOffset()) ? role.onStorageProgress() : role;
+            case Input.Flushed flushed ->
+                state.log.onFlushed(flushed.generation(), flushed.endOffset()) ? role.onStorageProgress() : role;
+            case Input.Propose propose -> role.onPropose(propose);
+            case Input.BatchesSent fed -> role.onBatchesSent(fed);
+            case Input.StateStored stored -> {
+                state.onStored(stored.sequence());
+                yield role.onStorageProgress();
+            }
+            case Input.CutDone done -> {
+                state.log.onRebuilt(done.generation());
+                yield role.onStorageProgress();
+            }
+            case Input.ResetDone done -> {
+                state.onResetDone(done.generation());
+                yield role.onStorageProgress();
+            }
+            case Input.LeaderAnnounced announced -> onLeaderAnnounced(announced);
+            default -> onCommand(input);
+        };
     }
 
     private Role onCommand(Input input) {
-        if (input instanceof Input.Target target) {
-            state.target(target);
-        } else if (input instanceof Input.MinInsync minInsync) {
-            state.minInsync(minInsync.replicas());
-        } else if (input instanceof Input.Transfer transfer) {
-            return role.onTransfer(transfer);
-        } else if (input instanceof Input.DeleteRecords delete) {
-            return role.onDeleteRecords(delete);
-        } else if (input instanceof Input.DropLocal drop) {
-            return role.onDropLocal(drop);
-        } else if (input instanceof Input.TombstonesRemoved removed) {
-            state.tombstonesRemoved(removed.belowOffset());
-        } else if (input instanceof Input.Era era) {
-            return state.eras.learn(era) ? role.onNewEra() : role;
-        } else if (input instanceof Input.Copy copy) {
-            return role.onCopy(copy);
-        } else if (input instanceof Input.Promote promote) {
-            return role.onPromote(promote);
-        }
-        return role; // the rest happens when the role settles
+        return switch (input) {
+            case Input.Target target -> {
+                state.target(target);
+                yield role;
+            }
+            case Input.MinInsync minInsync -> {
+                state.minInsync(minInsync.replicas());
+                yield role;
+            }
+            case Input.Transfer transfer -> role.onTransfer(transfer);
+            case Input.DeleteRecords delete -> role.onDeleteRecords(delete);
+            case Input.DropLocal drop -> role.onDropLocal(drop);
+            case Input.TombstonesRemoved removed -> {
+                state.tombstonesRemoved(removed.belowOffset());
+                yield role;
+            }
+            case Input.Era era -> state.eras.learn(era) ? role.onNewEra() : role;
+            case Input.Copy copy -> role.onCopy(copy);
+            case Input.Promote promote -> role.onPromote(promote);
+            // The rest happens when the role settles.
+            default -> role;
+        };
     }
 
     private Role onLeaderAnnounced(Input.LeaderAnnounced announced) {

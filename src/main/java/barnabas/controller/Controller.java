@@ -69,8 +69,10 @@ public final class Controller {
      * @param requester null if a broker asks for itself, and below feature level 5
      */
     public record Ask(
-            ControllerRequest request, Duration timeout, ActorRef<Answer> replyTo, @Nullable Requester requester)
-            implements Command {}
+            ControllerRequest request,
+            Duration timeout,
+            ActorRef<Answer> replyTo,
+            @Nullable Requester requester) implements Command {}
 
     /**
      * The answer to an {@link Ask}. The broker that has asked gives it to its client when its own image contains
@@ -101,7 +103,7 @@ public final class Controller {
     private record Leadership(Replica replica, int epoch, long sinceNanos) {
         boolean isCurrent(@Nullable Replica current) {
             Replica.Snapshot snapshot = replica.snapshot();
-            return current == replica && snapshot.leading() && snapshot.leaderEpoch() == epoch;
+            return replica.equals(current) && snapshot.leading() && snapshot.leaderEpoch() == epoch;
         }
     }
 
@@ -275,7 +277,7 @@ public final class Controller {
     }
 
     private Behavior<Command> writing(Leadership leadership, AppendPlan plan) {
-        if (watch.refresh() != leadership.replica()) {
+        if (!leadership.replica().equals(watch.refresh())) {
             // The former replica may never answer. If its write arrives late, the log rejects it (rule L6).
             plan.failAnswers(refused(Errors.REQUEST_TIMED_OUT, "The metadata partition was restarted."), appliedOffset);
             return following();
@@ -315,10 +317,11 @@ public final class Controller {
         }
         // The next leader may commit what was written, so the outcome is unknown.
         return switch (result.error()) {
-                // Followers may have the batch. Paths and exceptions are for the log, not for clients.
-            case KAFKA_STORAGE_ERROR -> refused(
-                    Errors.REQUEST_TIMED_OUT,
-                    "The controller cannot write to its disk, and its log says why. The change may still take effect.");
+            // Followers may have the batch. Paths and exceptions are for the log, not for clients.
+            case KAFKA_STORAGE_ERROR ->
+                refused(
+                        Errors.REQUEST_TIMED_OUT,
+                        "The controller cannot write to its disk, and its log says why. The change may still take effect.");
             case UNKNOWN_SERVER_ERROR -> refused(result.error(), "The controller has failed, and its log says why.");
             default -> refused(Errors.REQUEST_TIMED_OUT, message);
         };

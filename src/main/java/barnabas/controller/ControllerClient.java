@@ -84,13 +84,16 @@ public final class ControllerClient implements ControllerApi {
     @Override
     public CompletionStage<List<CreatedTopic>> createTopics(
             List<NewTopic> topics, boolean validateOnly, Duration timeout) {
-        return askInChunks(topics, RequestBytes::of, timeout, (piece, left) -> ask(
-                        new ControllerRequest.CreateTopics(piece, validateOnly), left)
-                .thenApply(answer -> answer instanceof CreatedTopics created
-                        ? created.topics()
-                        : piece.stream()
-                                .map(topic -> CreatedTopic.refused(topic.name(), refusal(answer)))
-                                .toList()));
+        return askInChunks(
+                topics,
+                RequestBytes::of,
+                timeout,
+                (piece, left) -> ask(new ControllerRequest.CreateTopics(piece, validateOnly), left)
+                        .thenApply(answer -> answer instanceof CreatedTopics created
+                                ? created.topics()
+                                : piece.stream()
+                                        .map(topic -> CreatedTopic.refused(topic.name(), refusal(answer)))
+                                        .toList()));
     }
 
     @Override
@@ -232,13 +235,14 @@ public final class ControllerClient implements ControllerApi {
         }
         long deadline = System.nanoTime() + timeout.toNanos();
         List<Q> rest = all.subList(end, all.size());
-        return ask.apply(List.copyOf(all.subList(0, end)), timeout).thenCompose(first -> askInChunks(
-                        rest, bytes, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())), ask)
-                .thenApply(others -> {
-                    List<A> answers = new ArrayList<>(first);
-                    answers.addAll(others);
-                    return answers;
-                }));
+        return ask.apply(List.copyOf(all.subList(0, end)), timeout)
+                .thenCompose(first -> askInChunks(
+                                rest, bytes, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())), ask)
+                        .thenApply(others -> {
+                            List<A> answers = new ArrayList<>(first);
+                            answers.addAll(others);
+                            return answers;
+                        }));
     }
 
     private CompletionStage<List<Outcome>> askForOutcomes(ControllerRequest request, int count, Duration timeout) {

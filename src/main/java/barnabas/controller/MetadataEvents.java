@@ -83,75 +83,77 @@ final class MetadataEvents {
     }
 
     static @Nullable Event change(MetadataRecord record, MetadataImage before, String cause, long nowMs) {
-        if (record instanceof MetadataRecord.TopicCreated created) {
-            return Event.of(EventKind.TOPIC_CREATED, nowMs, cause)
-                    .at(created.name())
-                    .with("partitions", created.partitions().size())
-                    .with("replicas", created.partitions().get(0).replicas().size());
-        } else if (record instanceof MetadataRecord.TopicDeleted deleted) {
-            return Event.of(EventKind.TOPIC_DELETED, nowMs, cause).at(name(before, deleted.topicId()));
-        } else if (record instanceof MetadataRecord.PartitionsAdded added) {
-            return Event.of(EventKind.PARTITIONS_ADDED, nowMs, cause)
-                    .at(name(before, added.topicId()))
-                    .with("added", added.partitions().size());
-        } else if (record instanceof MetadataRecord.PartitionReassigned moved) {
-            return moved(moved, before, cause, nowMs);
-        } else if (record instanceof MetadataRecord.TopicConfigChanged changed) {
-            return Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
-                    .at(name(before, changed.topicId()))
-                    .with("keys", keys(changed.changes()));
-        } else if (record instanceof MetadataRecord.BrokerConfigChanged changed
-                && !before.brokers().isEmpty()) {
-            return Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
-                    .with("of", changed.broker() == null ? "all brokers" : "broker " + changed.broker())
-                    .with("keys", keys(changed.changes()));
-        } else if (record instanceof MetadataRecord.GroupConfigChanged changed) {
-            return Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
-                    .ofGroup(changed.group())
-                    .with("keys", keys(changed.changes()));
-        } else if (record instanceof MetadataRecord.MetadataVotersChosen chosen) {
-            return Event.of(EventKind.METADATA_VOTERS_CHANGED, nowMs, cause).with("to", chosen.voters());
-        } else if (record instanceof MetadataRecord.BrokerRegistered registered) {
-            return Event.of(EventKind.BROKER_REGISTERED, nowMs, cause)
-                    .with("registered", registered.id())
-                    .with("address", registered.host() + ":" + registered.port());
-        } else if (record instanceof MetadataRecord.BrokerRemoved removed) {
-            return Event.of(EventKind.BROKER_REMOVED, nowMs, cause).with("removed", removed.id());
-        } else if (record instanceof MetadataRecord.FeatureLevelRaised raised
-                && !before.brokers().isEmpty()) {
-            return Event.of(EventKind.FEATURE_LEVEL_RAISED, nowMs, cause)
-                    .with("from", before.featureLevel())
-                    .with("to", raised.level());
-        }
-        return access(record, cause, nowMs);
+        return switch (record) {
+            case MetadataRecord.TopicCreated created ->
+                Event.of(EventKind.TOPIC_CREATED, nowMs, cause)
+                        .at(created.name())
+                        .with("partitions", created.partitions().size())
+                        .with("replicas", created.partitions().get(0).replicas().size());
+            case MetadataRecord.TopicDeleted deleted ->
+                Event.of(EventKind.TOPIC_DELETED, nowMs, cause).at(name(before, deleted.topicId()));
+            case MetadataRecord.PartitionsAdded added ->
+                Event.of(EventKind.PARTITIONS_ADDED, nowMs, cause)
+                        .at(name(before, added.topicId()))
+                        .with("added", added.partitions().size());
+            case MetadataRecord.PartitionReassigned moved -> moved(moved, before, cause, nowMs);
+            case MetadataRecord.TopicConfigChanged changed ->
+                Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
+                        .at(name(before, changed.topicId()))
+                        .with("keys", keys(changed.changes()));
+            case MetadataRecord.BrokerConfigChanged changed
+            when !before.brokers().isEmpty() ->
+                Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
+                        .with("of", changed.broker() == null ? "all brokers" : "broker " + changed.broker())
+                        .with("keys", keys(changed.changes()));
+            case MetadataRecord.GroupConfigChanged changed ->
+                Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
+                        .ofGroup(changed.group())
+                        .with("keys", keys(changed.changes()));
+            case MetadataRecord.MetadataVotersChosen chosen ->
+                Event.of(EventKind.METADATA_VOTERS_CHANGED, nowMs, cause).with("to", chosen.voters());
+            case MetadataRecord.BrokerRegistered registered ->
+                Event.of(EventKind.BROKER_REGISTERED, nowMs, cause)
+                        .with("registered", registered.id())
+                        .with("address", registered.host() + ":" + registered.port());
+            case MetadataRecord.BrokerRemoved removed ->
+                Event.of(EventKind.BROKER_REMOVED, nowMs, cause).with("removed", removed.id());
+            case MetadataRecord.FeatureLevelRaised raised
+            when !before.brokers().isEmpty() ->
+                Event.of(EventKind.FEATURE_LEVEL_RAISED, nowMs, cause)
+                        .with("from", before.featureLevel())
+                        .with("to", raised.level());
+            default -> access(record, cause, nowMs);
+        };
     }
 
     /** Says which user has changed, but not its credential. */
     private static @Nullable Event access(MetadataRecord record, String cause, long nowMs) {
-        if (record instanceof MetadataRecord.UserCredentialSet set) {
-            return Event.of(EventKind.USER_CHANGED, nowMs, cause)
-                    .with("user", set.user())
-                    .with("credential", set.mechanism())
-                    .with("state", "set");
-        } else if (record instanceof MetadataRecord.UserCredentialDeleted deleted) {
-            return Event.of(EventKind.USER_CHANGED, nowMs, cause)
-                    .with("user", deleted.user())
-                    .with("credential", deleted.mechanism())
-                    .with("state", "deleted");
-        } else if (record instanceof MetadataRecord.AclCreated created) {
-            return Event.of(EventKind.ACL_CHANGED, nowMs, cause)
-                    .with("acl", created.acl())
-                    .with("state", "created");
-        } else if (record instanceof MetadataRecord.AclDeleted deleted) {
-            return Event.of(EventKind.ACL_CHANGED, nowMs, cause)
-                    .with("acl", deleted.acl())
-                    .with("state", "deleted");
-        } else if (record instanceof MetadataRecord.QuotasChanged changed) {
-            return Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
-                    .with("of", changed.entity())
-                    .with("keys", keys(changed.limits()));
-        }
-        return null; // Producer ids and snapshots make no events.
+        return switch (record) {
+            case MetadataRecord.UserCredentialSet set ->
+                Event.of(EventKind.USER_CHANGED, nowMs, cause)
+                        .with("user", set.user())
+                        .with("credential", set.mechanism())
+                        .with("state", "set");
+            case MetadataRecord.UserCredentialDeleted deleted ->
+                Event.of(EventKind.USER_CHANGED, nowMs, cause)
+                        .with("user", deleted.user())
+                        .with("credential", deleted.mechanism())
+                        .with("state", "deleted");
+            case MetadataRecord.AclCreated created ->
+                Event.of(EventKind.ACL_CHANGED, nowMs, cause)
+                        .with("acl", created.acl())
+                        .with("state", "created");
+            case MetadataRecord.AclDeleted deleted ->
+                Event.of(EventKind.ACL_CHANGED, nowMs, cause)
+                        .with("acl", deleted.acl())
+                        .with("state", "deleted");
+            case MetadataRecord.QuotasChanged changed ->
+                Event.of(EventKind.CONFIG_CHANGED, nowMs, cause)
+                        .with("of", changed.entity())
+                        .with("keys", keys(changed.limits()));
+            // Producer ids and snapshots make no events.
+            default -> null;
+        };
     }
 
     private static @Nullable Event moved(
@@ -192,25 +194,19 @@ final class MetadataEvents {
     }
 
     private static String cause(ControllerRequest request) {
-        if (request instanceof ControllerRequest.RegisterBroker) {
-            return "the broker has started";
-        } else if (request instanceof ControllerRequest.EndReassignments) {
-            return "the reassignment is complete";
-        } else if (request instanceof ControllerRequest.AlterReassignments) {
-            return "requested by a client (AlterPartitionReassignments)";
-        } else if (request instanceof ControllerRequest.RemoveBroker) {
-            return "requested by a client (UnregisterBroker)";
-        } else if (request instanceof ControllerRequest.ChangeConfigs) {
-            return "requested by a client (AlterConfigs)";
-        } else if (request instanceof ControllerRequest.CreateTopics create
-                && create.topics().stream().allMatch(topic -> InternalTopicNames.isInternal(topic.name()))) {
-            return "created automatically";
-        } else if (request instanceof ControllerRequest.CreateSchemaTopic) {
-            return "created automatically";
-        } else if (request instanceof ControllerRequest.ChangeAccess) {
-            return "requested by a client (users, ACLs and quotas)";
-        }
-        return "requested by a client (" + request.getClass().getSimpleName() + ")";
+        return switch (request) {
+            case ControllerRequest.RegisterBroker _ -> "the broker has started";
+            case ControllerRequest.EndReassignments _ -> "the reassignment is complete";
+            case ControllerRequest.AlterReassignments _ -> "requested by a client (AlterPartitionReassignments)";
+            case ControllerRequest.RemoveBroker _ -> "requested by a client (UnregisterBroker)";
+            case ControllerRequest.ChangeConfigs _ -> "requested by a client (AlterConfigs)";
+            case ControllerRequest.CreateTopics create
+            when create.topics().stream().allMatch(topic -> InternalTopicNames.isInternal(topic.name())) ->
+                "created automatically";
+            case ControllerRequest.CreateSchemaTopic _ -> "created automatically";
+            case ControllerRequest.ChangeAccess _ -> "requested by a client (users, ACLs and quotas)";
+            default -> "requested by a client (" + request.getClass().getSimpleName() + ")";
+        };
     }
 
     /** One event for each part of {@code request} that was refused. */

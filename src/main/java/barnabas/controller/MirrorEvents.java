@@ -39,8 +39,9 @@ final class MirrorEvents {
                     .at(MetadataEvents.name(before, stopped.topicId()), stopped.partition()));
         }
         if (record instanceof MetadataRecord.TopicsPromoted promoted) {
-            return promoted.topicIds().stream().map(topic -> Event.of(EventKind.MIRROR_PROMOTED, nowMs, REQUESTED)
-                    .at(MetadataEvents.name(before, topic)));
+            return promoted.topicIds().stream()
+                    .map(topic -> Event.of(EventKind.MIRROR_PROMOTED, nowMs, REQUESTED)
+                            .at(MetadataEvents.name(before, topic)));
         }
         return Stream.ofNullable(MetadataEvents.change(record, before, "copied by a mirror", nowMs));
     }

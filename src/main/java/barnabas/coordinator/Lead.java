@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 public record Lead(Replica replica, int epoch, Work work, WallClock clock, LongSupplier nanos) {
     /** Checks the role too, because a replica that is cut off steps down and keeps its epoch. */
     boolean isOver(@Nullable Replica running) {
-        return running != replica || !replica.leads() || replica.snapshot().leaderEpoch() != epoch;
+        return !replica.equals(running)
+                || !replica.leads()
+                || replica.snapshot().leaderEpoch() != epoch;
     }
 
     /** Whether responses may be sent at this moment. */

@@ -194,7 +194,7 @@ public final class PartitionCoordinator {
                 run(request.step());
             } else if (command instanceof Notification<?> notification) {
                 run(notification.step());
-            } else if (command instanceof Done done && done.by() == lead.work()) {
+            } else if (command instanceof Done done && done.by().equals(lead.work())) {
                 done.then().run();
             }
         }

@@ -109,7 +109,7 @@ final class EventFiles implements AutoCloseable {
             return;
         }
         List<byte[]> lines = events.stream().map(EventFiles::line).toList();
-        nextSequence = events.get(events.size() - 1).sequence() + 1;
+        nextSequence = events.getLast().sequence() + 1;
         int done = 0;
         while (done < lines.size()) {
             done += appendSome(events.get(done).sequence(), lines.subList(done, lines.size()));

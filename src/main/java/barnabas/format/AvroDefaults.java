@@ -38,14 +38,15 @@ final class AvroDefaults {
             case FLOAT, DOUBLE -> value.isNumber();
             case STRING, BYTES, FIXED -> value.isTextual();
             case ENUM -> value.isTextual() && type.hasEnumSymbol(value.textValue());
-            case ARRAY -> value.isArray()
-                    && value.valueStream().allMatch(item -> fits(item, type.getElementType(), depth + 1));
-            case MAP -> value.isObject()
-                    && value.valueStream().allMatch(item -> fits(item, type.getValueType(), depth + 1));
+            case ARRAY ->
+                value.isArray() && value.valueStream().allMatch(item -> fits(item, type.getElementType(), depth + 1));
+            case MAP ->
+                value.isObject() && value.valueStream().allMatch(item -> fits(item, type.getValueType(), depth + 1));
             case UNION -> type.getTypes().stream().anyMatch(branch -> fits(value, branch, depth + 1));
-            case RECORD -> value.isObject()
-                    && type.getFields().stream()
-                            .allMatch(field -> fits(valueOf(field, value), field.schema(), depth + 1));
+            case RECORD ->
+                value.isObject()
+                        && type.getFields().stream()
+                                .allMatch(field -> fits(valueOf(field, value), field.schema(), depth + 1));
         };
     }
 

@@ -36,13 +36,12 @@ final class AvroFields {
 
     /** A type, and all that it contains other than through the fields of a record. */
     static Stream<Schema> typesIn(Schema type) {
-        Stream<Schema> inner =
-                switch (type.getType()) {
-                    case ARRAY -> Stream.of(type.getElementType());
-                    case MAP -> Stream.of(type.getValueType());
-                    case UNION -> type.getTypes().stream();
-                    default -> Stream.empty();
-                };
+        Stream<Schema> inner = switch (type.getType()) {
+            case ARRAY -> Stream.of(type.getElementType());
+            case MAP -> Stream.of(type.getValueType());
+            case UNION -> type.getTypes().stream();
+            default -> Stream.empty();
+        };
         return Stream.concat(Stream.of(type), inner.flatMap(AvroFields::typesIn));
     }
 

@@ -8,5 +8,8 @@ public record DecodedRecord(@Nullable Part key, @Nullable Part value) {
     public static final DecodedRecord NONE = new DecodedRecord(null, null);
 
     /** Has either its JSON, or a sentence that says why it cannot be decoded. */
-    public record Part(SchemaId schema, @Nullable String json, @Nullable String failure) {}
+    public record Part(
+            SchemaId schema,
+            @Nullable String json,
+            @Nullable String failure) {}
 }

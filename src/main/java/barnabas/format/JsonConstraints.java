@@ -107,18 +107,22 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
 
     private Optional<String> whyNotOfType(String type) {
         return switch (type) {
-            case "integer", "number" -> whyNotBounded("minimum", 1)
-                    .or(() -> whyNotBounded("maximum", -1))
-                    .or(() -> whyNotMultiple(type));
-            case "string" -> whyNotSized("Length")
-                    .or(() ->
-                            require("pattern", schema -> schema.path("pattern").equals(reader.get("pattern"))));
-            case "array" -> whyNotSized("Items")
-                    .or(this::whyNotUnique)
-                    .or(() -> whyNoneOfWritten(writer -> new JsonChildren(this, writer).whyNotItems()));
-            case "object" -> whyNotSized("Properties")
-                    .or(() -> new JsonChildren(this, written.get(0)).whyNotRequired())
-                    .or(() -> whyNoneOfWritten(writer -> new JsonChildren(this, writer).whyNotProperties()));
+            case "integer", "number" ->
+                whyNotBounded("minimum", 1)
+                        .or(() -> whyNotBounded("maximum", -1))
+                        .or(() -> whyNotMultiple(type));
+            case "string" ->
+                whyNotSized("Length")
+                        .or(() -> require(
+                                "pattern", schema -> schema.path("pattern").equals(reader.get("pattern"))));
+            case "array" ->
+                whyNotSized("Items")
+                        .or(this::whyNotUnique)
+                        .or(() -> whyNoneOfWritten(writer -> new JsonChildren(this, writer).whyNotItems()));
+            case "object" ->
+                whyNotSized("Properties")
+                        .or(() -> new JsonChildren(this, written.get(0)).whyNotRequired())
+                        .or(() -> whyNoneOfWritten(writer -> new JsonChildren(this, writer).whyNotProperties()));
             default -> Optional.empty();
         };
     }
@@ -153,11 +157,13 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
             Predicate<JsonNode> isAccepted = value -> exactly.contains(value) || isAmong(value, accepted);
             return type.equals("null")
                     ? Optional.empty()
-                    : require(keyword, schema -> listedValues(schema)
-                            .filter(values -> values.stream()
-                                    .filter(value -> typeOf(value).equals(type))
-                                    .allMatch(isAccepted))
-                            .isPresent());
+                    : require(
+                            keyword,
+                            schema -> listedValues(schema)
+                                    .filter(values -> values.stream()
+                                            .filter(value -> typeOf(value).equals(type))
+                                            .allMatch(isAccepted))
+                                    .isPresent());
         });
     }
 
@@ -250,8 +256,9 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
         comparison.step(writer.path("properties").size()
                 + writer.path("patternProperties").size());
         boolean hasAllNames = Stream.of("properties", "patternProperties")
-                .allMatch(keyword -> writer.path(keyword).propertyStream().allMatch(named -> reader.path(keyword)
-                        .has(named.getKey())));
+                .allMatch(keyword -> writer.path(keyword)
+                        .propertyStream()
+                        .allMatch(named -> reader.path(keyword).has(named.getKey())));
         boolean hasAllRests = Stream.of("additionalProperties", "items", "additionalItems", "prefixItems")
                 .filter(writer::has)
                 .allMatch(keyword -> reader.has(keyword)

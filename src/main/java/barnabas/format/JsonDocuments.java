@@ -41,10 +41,10 @@ final class JsonDocuments {
     }
 
     static JsonDocuments of(String text, List<Analysis.Dependency> dependencies) {
-        JsonText.requireFewTokens(
-                Stream.concat(Stream.of(text), dependencies.stream().map(each -> each.schema()
-                                .text()))
-                        .toList());
+        JsonText.requireFewTokens(Stream.concat(
+                        Stream.of(text),
+                        dependencies.stream().map(each -> each.schema().text()))
+                .toList());
         JsonDocuments documents = new JsonDocuments(JsonText.parse(text), dependencies);
         documents.byAddress.put("", documents.root);
         documents.index(documents.root, "", true);

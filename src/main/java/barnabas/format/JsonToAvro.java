@@ -78,22 +78,23 @@ final class JsonToAvro {
         }
         switch (type.getType()) {
             case NULL -> require(json.isNull(), json, type, place);
-            case BOOLEAN -> avro.writeBoolean(
-                    require(json.isBoolean(), json, type, place).booleanValue());
+            case BOOLEAN ->
+                avro.writeBoolean(require(json.isBoolean(), json, type, place).booleanValue());
             case INT, LONG -> avro.writeLong(integer(json, type, place));
             case FLOAT -> avro.writeFloat(Float.parseFloat(floatingPoint(json, type, place)));
             case DOUBLE -> avro.writeDouble(Double.parseDouble(floatingPoint(json, type, place)));
-            case STRING -> avro.writeString(
-                    require(json.isTextual(), json, type, place).textValue());
+            case STRING ->
+                avro.writeString(require(json.isTextual(), json, type, place).textValue());
             case BYTES -> avro.writeBytes(bytes(json, type, place));
             case FIXED -> {
                 byte[] bytes = bytes(json, type, place);
                 require(bytes.length == type.getFixedSize(), json, type, place);
                 avro.writeFixed(bytes);
             }
-            case ENUM -> avro.writeEnum(type.getEnumOrdinal(
-                    require(json.isTextual() && type.hasEnumSymbol(json.textValue()), json, type, place)
-                            .textValue()));
+            case ENUM ->
+                avro.writeEnum(type.getEnumOrdinal(
+                        require(json.isTextual() && type.hasEnumSymbol(json.textValue()), json, type, place)
+                                .textValue()));
             case UNION -> union(json, type, place);
             case RECORD -> record(require(json.isObject(), json, type, place), type, place);
             case ARRAY -> array(require(json.isArray(), json, type, place), type, place);
@@ -233,8 +234,9 @@ final class JsonToAvro {
         }
         return switch (type.getType()) {
             case ENUM -> "one of " + type.getEnumSymbols();
-            case UNION -> "one of the types "
-                    + type.getTypes().stream().map(Schema::getFullName).toList();
+            case UNION ->
+                "one of the types "
+                        + type.getTypes().stream().map(Schema::getFullName).toList();
             case FIXED -> "a string of " + type.getFixedSize() + " bytes";
             default -> "of the type " + type.getFullName();
         };

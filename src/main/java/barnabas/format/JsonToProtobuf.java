@@ -66,9 +66,10 @@ record JsonToProtobuf(TypeRegistry types) {
     }
 
     private static Optional<FieldDescriptor> fieldNamed(String name, Descriptor type) {
-        return Optional.ofNullable(type.findFieldByName(name)).or(() -> type.getFields().stream()
-                .filter(each -> each.getJsonName().equals(name))
-                .findFirst());
+        return Optional.ofNullable(type.findFieldByName(name))
+                .or(() -> type.getFields().stream()
+                        .filter(each -> each.getJsonName().equals(name))
+                        .findFirst());
     }
 
     private void merge(JsonNode json, Message.Builder record) throws InvalidProtocolBufferException {

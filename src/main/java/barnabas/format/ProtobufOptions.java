@@ -111,7 +111,7 @@ final class ProtobufOptions {
             String name = field.isExtension() ? "(" + field.getFullName() + ")" : field.getName();
             for (Object one : field.isRepeated() ? (List<?>) option.getValue() : List.of(option.getValue())) {
                 printed.add(name + " = " + print(field, one));
-                chars += printed.get(printed.size() - 1).length();
+                chars += printed.getLast().length();
                 ProtobufLimits.requirePrintable(chars);
             }
         }

@@ -84,10 +84,12 @@ final class ProtobufText {
         if (file.getPackageName() != null) {
             proto.setPackage(file.getPackageName());
         }
-        file.getPublicImports().forEach(name -> proto.addPublicDependency(proto.getDependencyCount())
-                .addDependency(ProtobufTokens.decoded(name)));
-        file.getWeakImports().forEach(name -> proto.addWeakDependency(proto.getDependencyCount())
-                .addDependency(ProtobufTokens.decoded(name)));
+        file.getPublicImports()
+                .forEach(name -> proto.addPublicDependency(proto.getDependencyCount())
+                        .addDependency(ProtobufTokens.decoded(name)));
+        file.getWeakImports()
+                .forEach(name -> proto.addWeakDependency(proto.getDependencyCount())
+                        .addDependency(ProtobufTokens.decoded(name)));
         for (TypeElement type : file.getTypes()) {
             if (type instanceof MessageElement message) {
                 proto.addMessageType(message(message));
@@ -119,14 +121,16 @@ final class ProtobufText {
         proto.addAllNestedType(nested.values()).addAllExtension(extensions(message.getExtendDeclarations()));
         // In a message, the end of a range does not belong to it.
         for (ExtensionsElement extensions : message.getExtensions()) {
-            ranges(extensions.getValues()).forEach(range -> proto.addExtensionRangeBuilder()
-                    .setStart(range.getFirst())
-                    .setEnd(range.getLast() + 1));
+            ranges(extensions.getValues())
+                    .forEach(range -> proto.addExtensionRangeBuilder()
+                            .setStart(range.getFirst())
+                            .setEnd(range.getLast() + 1));
         }
         for (ReservedElement reserved : message.getReserveds()) {
-            ranges(reserved.getValues()).forEach(range -> proto.addReservedRangeBuilder()
-                    .setStart(range.getFirst())
-                    .setEnd(range.getLast() + 1));
+            ranges(reserved.getValues())
+                    .forEach(range -> proto.addReservedRangeBuilder()
+                            .setStart(range.getFirst())
+                            .setEnd(range.getLast() + 1));
             proto.addAllReservedName(names(reserved));
         }
         return WrittenOptions.addTo(proto, message.getOptions()).build();
@@ -225,9 +229,10 @@ final class ProtobufText {
 
     private List<FieldDescriptorProto> extensions(List<ExtendElement> blocks) {
         return blocks.stream()
-                .flatMap(block -> block.getFields().stream().map(field -> field(field, field.getType())
-                        .setExtendee(block.getName())
-                        .build()))
+                .flatMap(block -> block.getFields().stream()
+                        .map(field -> field(field, field.getType())
+                                .setExtendee(block.getName())
+                                .build()))
                 .toList();
     }
 
@@ -240,9 +245,10 @@ final class ProtobufText {
                                 .setNumber(value.getTag()),
                         value.getOptions())));
         for (ReservedElement reserved : type.getReserveds()) {
-            ranges(reserved.getValues()).forEach(range -> proto.addReservedRangeBuilder()
-                    .setStart(range.getFirst())
-                    .setEnd(range.getLast()));
+            ranges(reserved.getValues())
+                    .forEach(range -> proto.addReservedRangeBuilder()
+                            .setStart(range.getFirst())
+                            .setEnd(range.getLast()));
             proto.addAllReservedName(names(reserved));
         }
         return WrittenOptions.addTo(proto, type.getOptions()).build();

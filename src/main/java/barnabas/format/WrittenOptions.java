@@ -43,17 +43,15 @@ final class WrittenOptions {
     }
 
     private static String text(Object value) {
-        if (value instanceof OptionElement.OptionPrimitive word) {
-            return word.getValue().toString();
-        } else if (value instanceof Map<?, ?> fields) {
-            return fields.entrySet().stream()
-                    .map(field -> field.getKey() + ": " + text(field.getValue()))
-                    .collect(Collectors.joining(" ", "{", "}"));
-        } else if (value instanceof List<?> items) {
-            return items.stream().map(WrittenOptions::text).collect(Collectors.joining(", ", "[", "]"));
-        } else if (value instanceof String string) {
-            return '"' + ProtobufTokens.escaped(string) + '"';
-        }
-        throw ProtobufFiles.invalid("a name within the value of an option has dots");
+        return switch (value) {
+            case OptionElement.OptionPrimitive word -> word.getValue().toString();
+            case Map<?, ?> fields ->
+                fields.entrySet().stream()
+                        .map(field -> field.getKey() + ": " + text(field.getValue()))
+                        .collect(Collectors.joining(" ", "{", "}"));
+            case List<?> items -> items.stream().map(WrittenOptions::text).collect(Collectors.joining(", ", "[", "]"));
+            case String string -> '"' + ProtobufTokens.escaped(string) + '"';
+            default -> throw ProtobufFiles.invalid("a name within the value of an option has dots");
+        };
     }
 }

@@ -151,8 +151,8 @@ final class Deadlines {
                         : "client has read no response for "
                                 + Duration.ofNanos(now - lastProgress).toSeconds() + " s";
             }
-            case FOR_THE_REST_OF_A_REQUEST -> (anyRequest ? "request" : "first request") + " incomplete after "
-                    + limits.frameTimeout();
+            case FOR_THE_REST_OF_A_REQUEST ->
+                (anyRequest ? "request" : "first request") + " incomplete after " + limits.frameTimeout();
             case FOR_A_REQUEST -> "idle for " + limits.idleTimeout();
             case FOR_A_HANDLER -> null;
             case FOR_THE_END -> "client has not closed the connection after " + LINGER_TIMEOUT;

@@ -151,7 +151,7 @@ final class FrameDecoder {
             return size + " (looks like TLS, but this listener has no TLS)";
         }
         return switch (length) {
-                // GET, POST, HEAD, PUT, PRI (HTTP/2), OPTIONS, DELETE, CONNECT, PATCH, HTTP
+            // GET, POST, HEAD, PUT, PRI (HTTP/2), OPTIONS, DELETE, CONNECT, PATCH, HTTP
             case 0x47455420,
                     0x504f5354,
                     0x48454144,

@@ -33,9 +33,10 @@ public enum Referral {
     boolean closes(String software, Duration connectionAge, boolean holdsShareSession) {
         return switch (this) {
             case NO_MAJORITY -> LEAVE_AFTER_A_CLOSE.contains(software);
-            case REPLICAS_OUT_OF_REACH -> software.equals(ApiRequest.JAVA_CLIENTS)
-                    && !holdsShareSession
-                    && connectionAge.compareTo(CONNECTION_AGE_MIN) > 0;
+            case REPLICAS_OUT_OF_REACH ->
+                software.equals(ApiRequest.JAVA_CLIENTS)
+                        && !holdsShareSession
+                        && connectionAge.compareTo(CONNECTION_AGE_MIN) > 0;
         };
     }
 }

@@ -35,24 +35,21 @@ final class Responder {
     }
 
     Next respond(PendingRequest pending, PendingRequest.Answer answer) {
-        if (answer instanceof PendingRequest.Answer.Response response) {
-            return send(pending, response.body());
-        } else if (answer instanceof PendingRequest.Answer.Encoded encoded) {
-            return sendEncoded(pending, encoded);
-        } else if (answer instanceof PendingRequest.Answer.Refusal refusal) {
-            send(pending, refusal.body());
-            return end(refusal.reason(), Next.REFUSE);
-        } else if (answer instanceof PendingRequest.Answer.Refused refused) {
-            return sendError(pending, refused.error());
-        } else if (answer instanceof PendingRequest.Answer.Nothing) {
-            throttle.onAnswered(pending.call(), pending.requestBytes(), null);
-            return send(pending, List.of());
-        } else if (answer instanceof PendingRequest.Answer.Disconnect disconnect) {
-            return end(disconnect.reason(), Next.CLOSE);
-        } else if (answer instanceof PendingRequest.Answer.Failure failure) {
-            return sendFailure(pending, failure.cause());
-        }
-        throw new IllegalArgumentException("unknown answer=" + answer);
+        return switch (answer) {
+            case PendingRequest.Answer.Response response -> send(pending, response.body());
+            case PendingRequest.Answer.Encoded encoded -> sendEncoded(pending, encoded);
+            case PendingRequest.Answer.Refusal refusal -> {
+                send(pending, refusal.body());
+                yield end(refusal.reason(), Next.REFUSE);
+            }
+            case PendingRequest.Answer.Refused refused -> sendError(pending, refused.error());
+            case PendingRequest.Answer.Nothing _ -> {
+                throttle.onAnswered(pending.call(), pending.requestBytes(), null);
+                yield send(pending, List.of());
+            }
+            case PendingRequest.Answer.Disconnect disconnect -> end(disconnect.reason(), Next.CLOSE);
+            case PendingRequest.Answer.Failure failure -> sendFailure(pending, failure.cause());
+        };
     }
 
     private Next end(@Nullable String reason, Next how) {

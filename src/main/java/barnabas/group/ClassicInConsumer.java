@@ -259,10 +259,11 @@ final class ClassicInConsumer {
         return switch (current.state()) {
             case UNREVOKED_PARTITIONS -> true;
             case STABLE -> current.epoch() < state.epoch();
-            case UNRELEASED_PARTITIONS -> current.epoch() < state.epoch()
-                    || state.target(memberId).stream()
-                            .filter(partition -> !current.has(partition))
-                            .allMatch(partition -> state.isFreeFor(memberId, partition));
+            case UNRELEASED_PARTITIONS ->
+                current.epoch() < state.epoch()
+                        || state.target(memberId).stream()
+                                .filter(partition -> !current.has(partition))
+                                .allMatch(partition -> state.isFreeFor(memberId, partition));
         };
     }
 

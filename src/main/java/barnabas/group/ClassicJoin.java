@@ -56,11 +56,12 @@ final class ClassicJoin {
         ClassicMember member = group.members.get(request.memberId());
         return switch (group.state()) {
             case EMPTY -> false;
-            case PREPARING -> (member == null || member.pendingJoin == null)
-                    && group.members.values().stream()
-                                    .filter(other -> other.pendingJoin != null)
-                                    .count()
-                            >= most;
+            case PREPARING ->
+                (member == null || member.pendingJoin == null)
+                        && group.members.values().stream()
+                                        .filter(other -> other.pendingJoin != null)
+                                        .count()
+                                >= most;
             case COMPLETING, STABLE -> member == null && group.members.size() >= most;
         };
     }

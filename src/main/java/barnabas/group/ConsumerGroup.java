@@ -89,6 +89,7 @@ final class ConsumerGroup {
      * Whether the group's topics may have changed since its epoch began. Regular expressions are also evaluated again
      * after some time, because a member may have got the permission to know of further topics.
      */
+    @SuppressWarnings("ReferenceEquality") // Topics are immutable, and large.
     boolean mayDifferFrom(Topics topics, long nowMs) {
         boolean isDue = topics != compared || (!state.regexes().isEmpty() && nowMs - comparedMs >= REGEX_REFRESH_MS);
         return isDue && (nowMs >= metadataTrustedFromMs || state.targetsAreIn(topics));

@@ -211,8 +211,9 @@ final class ConsumerHeartbeat {
             return null;
         }
         Set<TopicIdPartition> owned = new HashSet<>();
-        body.topicPartitions().forEach(topic -> topic.partitions()
-                .forEach(partition -> owned.add(new TopicIdPartition(topic.topicId(), partition))));
+        body.topicPartitions()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> owned.add(new TopicIdPartition(topic.topicId(), partition))));
         return owned;
     }
 

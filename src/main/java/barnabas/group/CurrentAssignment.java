@@ -72,9 +72,10 @@ public record CurrentAssignment(
             Predicate<TopicIdPartition> isFree) {
         return switch (state) {
             case STABLE -> epoch == targetEpoch ? this : next(epoch, target, targetEpoch, owned, isFree);
-            case UNREVOKED_PARTITIONS -> keepsAny(revoking, owned)
-                    ? this
-                    : next(Math.min(epoch + 1, targetEpoch), target, targetEpoch, owned, isFree);
+            case UNREVOKED_PARTITIONS ->
+                keepsAny(revoking, owned)
+                        ? this
+                        : next(Math.min(epoch + 1, targetEpoch), target, targetEpoch, owned, isFree);
             case UNRELEASED_PARTITIONS -> next(epoch, target, targetEpoch, owned, isFree);
         };
     }

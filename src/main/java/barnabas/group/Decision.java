@@ -106,20 +106,20 @@ final class Decision {
      */
     private boolean tryHandleClassic(ConsumerGroup consumer, GroupRequest request, Supplier<String> uniqueIds) {
         ClassicInConsumer classic = new ClassicInConsumer(group, consumer, topics, caller, nowMs, out);
-        if (request instanceof GroupRequest.Join join) {
-            if (consumer.isEmpty()) {
-                becomeClassic(consumer, join);
-            } else {
-                classic.join(join.body(), uniqueIds);
+        switch (request) {
+            case GroupRequest.Join join -> {
+                if (consumer.isEmpty()) {
+                    becomeClassic(consumer, join);
+                } else {
+                    classic.join(join.body(), uniqueIds);
+                }
             }
-        } else if (request instanceof GroupRequest.Sync sync) {
-            classic.sync(sync.body());
-        } else if (request instanceof GroupRequest.Heartbeat heartbeat) {
-            classic.heartbeat(heartbeat.body());
-        } else if (request instanceof GroupRequest.Leave leave) {
-            classic.leave(leave.body());
-        } else {
-            return false;
+            case GroupRequest.Sync sync -> classic.sync(sync.body());
+            case GroupRequest.Heartbeat heartbeat -> classic.heartbeat(heartbeat.body());
+            case GroupRequest.Leave leave -> classic.leave(leave.body());
+            default -> {
+                return false;
+            }
         }
         return true;
     }

@@ -71,16 +71,15 @@ public final class Groups {
 
     /** Replays a committed record. Called in the order of the log, BEFORE {@link #serve}. */
     public void replay(GroupRecord record) {
-        if (record instanceof ClassicGroupStored stored) {
-            getOrCreate(stored.group(), 0).classic = ClassicGroup.of(stored, settings);
-        } else if (record instanceof ConsumerGroupRecord consumerRecord) {
-            load(getOrCreate(record.group(), 0), GroupType.CONSUMER, consumerRecord);
-        } else if (record instanceof ShareMembership membership) {
-            load(getOrCreate(record.group(), 0), GroupType.SHARE, membership.record());
-        } else if (record instanceof ShareStateRecord state) {
-            getOrCreate(record.group(), 0).shares.load(state);
-        } else {
-            apply(record);
+        switch (record) {
+            case ClassicGroupStored stored ->
+                getOrCreate(stored.group(), 0).classic = ClassicGroup.of(stored, settings);
+            case ConsumerGroupRecord consumerRecord ->
+                load(getOrCreate(record.group(), 0), GroupType.CONSUMER, consumerRecord);
+            case ShareMembership membership ->
+                load(getOrCreate(record.group(), 0), GroupType.SHARE, membership.record());
+            case ShareStateRecord state -> getOrCreate(record.group(), 0).shares.load(state);
+            default -> apply(record);
         }
     }
 
@@ -279,8 +278,9 @@ public final class Groups {
             boolean concerned = group.writes > 0
                     || !group.shares.partitionsOf(topicId).isEmpty()
                     || group.partitionCounts.topicIds().contains(topicId)
-                    || group.partitions().stream().flatMap(group::offsetsOf).anyMatch(offset -> offset.topicId()
-                            .equals(topicId));
+                    || group.partitions().stream()
+                            .flatMap(group::offsetsOf)
+                            .anyMatch(offset -> offset.topicId().equals(topicId));
             if (concerned) {
                 step = step.and(on(NO_CLIENT, new GroupRequest.ForgetTopic(group.id, topicId), nowMs));
             }
@@ -309,23 +309,26 @@ public final class Groups {
                 && write.records().stream().anyMatch(ClassicGroupStored.class::isInstance);
         long offset = firstOffset;
         for (GroupRecord record : write.records()) {
-            if (record instanceof OffsetCommitted committed) {
-                committed(committed.writtenAt(offset), write.producer());
-            } else if (record instanceof ClassicGroupStored stored && group != null) {
-                if (converts) {
-                    group.becomeClassic(stored, nowMs, out);
-                } else {
-                    group.classic.onCommitted(stored, nowMs, out);
+            switch (record) {
+                case OffsetCommitted committed -> committed(committed.writtenAt(offset), write.producer());
+                case ClassicGroupStored stored
+                when group != null -> {
+                    if (converts) {
+                        group.becomeClassic(stored, nowMs, out);
+                    } else {
+                        group.classic.onCommitted(stored, nowMs, out);
+                    }
                 }
-            } else if (record instanceof ConsumerGroupRecord consumerRecord && group != null) {
-                replay(group, GroupType.CONSUMER, consumerRecord, nowMs);
-            } else if (record instanceof ShareMembership membership && group != null) {
-                replay(group, GroupType.SHARE, membership.record(), nowMs);
-            } else {
-                if (record instanceof ClassicGroupForgotten && group != null) {
-                    group.classic.refuseAll(Errors.REBALANCE_IN_PROGRESS, out);
+                case ConsumerGroupRecord consumerRecord
+                when group != null -> replay(group, GroupType.CONSUMER, consumerRecord, nowMs);
+                case ShareMembership membership
+                when group != null -> replay(group, GroupType.SHARE, membership.record(), nowMs);
+                default -> {
+                    if (record instanceof ClassicGroupForgotten && group != null) {
+                        group.classic.refuseAll(Errors.REBALANCE_IN_PROGRESS, out);
+                    }
+                    apply(record);
                 }
-                apply(record);
             }
             offset++;
         }

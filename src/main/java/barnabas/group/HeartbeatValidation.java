@@ -53,12 +53,10 @@ final class HeartbeatValidation {
         }
         return switch (epoch) {
             case JOIN_EPOCH -> validateJoin(body);
-            case CurrentAssignment.LEFT_TEMPORARILY_EPOCH -> body.instanceId() == null
-                    ? "Only a member with an instance id can leave for a while."
-                    : "";
-            default -> epoch < CurrentAssignment.LEFT_TEMPORARILY_EPOCH
-                    ? "A member cannot have the epoch " + epoch + "."
-                    : "";
+            case CurrentAssignment.LEFT_TEMPORARILY_EPOCH ->
+                body.instanceId() == null ? "Only a member with an instance id can leave for a while." : "";
+            default ->
+                epoch < CurrentAssignment.LEFT_TEMPORARILY_EPOCH ? "A member cannot have the epoch " + epoch + "." : "";
         };
     }
 

@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  *
  * @param partitions null in a tombstone
  */
-public record PartitionCountRecord(String group, Uuid topicId, @Nullable Integer partitions) implements GroupRecord {}
+public record PartitionCountRecord(
+        String group, Uuid topicId, @Nullable Integer partitions) implements GroupRecord {}

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RackSwaps {
     private static final Comparator<TopicIdPartition> IN_ORDER =
-            Comparator.comparing(TopicIdPartition::topicId).thenComparing(TopicIdPartition::partition);
+            Comparator.comparing(TopicIdPartition::topicId).thenComparingInt(TopicIdPartition::partition);
 
     /**
      * Limit on the pairs that are compared. If a group is so large that they are not enough, it keeps the swaps that

@@ -15,7 +15,7 @@ final class SecondMembers {
     /** Changes {@code targets}. Each partition goes to the subscriber with the fewest partitions. */
     static void addTo(Map<String, Set<TopicIdPartition>> targets, ConsumerState state, Topics topics) {
         Map<TopicIdPartition, Integer> memberCounts = new TreeMap<>(
-                Comparator.comparing(TopicIdPartition::topicId).thenComparing(TopicIdPartition::partition));
+                Comparator.comparing(TopicIdPartition::topicId).thenComparingInt(TopicIdPartition::partition));
         targets.values().forEach(assigned -> assigned.forEach(each -> memberCounts.merge(each, 1, Integer::sum)));
         targets.replaceAll((member, assigned) -> new HashSet<>(assigned));
         memberCounts.forEach((partition, members) -> {

@@ -48,24 +48,22 @@ final class ShareDecision {
         String reason = "The group " + request.group()
                 + (request.isForShareGroup() ? " is a consumer group, not a share group." : " is a share group.");
         Refusal refusal = new Refusal(Errors.GROUP_ID_NOT_FOUND, reason);
-        if (request instanceof GroupRequest.ConsumerHeartbeat heartbeat) {
-            return ConsumerHeartbeat.refused(heartbeat.body().memberId(), refusal);
-        } else if (request instanceof GroupRequest.DescribeShare describe) {
-            return describe.refused(refusal.error()).setErrorMessage(reason);
-        } else if (request instanceof GroupRequest.AlterShareOffsets alter) {
-            return alter.refused(refusal.error()).setErrorMessage(reason);
-        } else if (request instanceof GroupRequest.DeleteShareOffsets delete) {
-            return delete.refused(refusal.error()).setErrorMessage(reason);
-        } else if (request instanceof GroupRequest.Describe) {
-            return GroupChecks.dead(request.group(), reason);
-        } else if (request instanceof GroupRequest.Join) {
-            return request.refused(Errors.INCONSISTENT_GROUP_PROTOCOL);
-        } else if (request instanceof GroupRequest.CommitOffsets
-                || request instanceof GroupRequest.CommitTransactionalOffsets) {
-            return request.refused(refusal.error());
-        }
-        // As in Kafka, a classic member is unknown and joins again, and OffsetFetch finds no offsets.
-        return GroupChecks.ofNoGroup(request);
+        return switch (request) {
+            case GroupRequest.ConsumerHeartbeat heartbeat ->
+                ConsumerHeartbeat.refused(heartbeat.body().memberId(), refusal);
+            case GroupRequest.DescribeShare describe ->
+                describe.refused(refusal.error()).setErrorMessage(reason);
+            case GroupRequest.AlterShareOffsets alter ->
+                alter.refused(refusal.error()).setErrorMessage(reason);
+            case GroupRequest.DeleteShareOffsets delete ->
+                delete.refused(refusal.error()).setErrorMessage(reason);
+            case GroupRequest.Describe _ -> GroupChecks.dead(request.group(), reason);
+            case GroupRequest.Join _ -> request.refused(Errors.INCONSISTENT_GROUP_PROTOCOL);
+            case GroupRequest.CommitOffsets _, GroupRequest.CommitTransactionalOffsets _ ->
+                request.refused(refusal.error());
+            // As in Kafka, a classic member is unknown and joins again, and OffsetFetch finds no offsets.
+            default -> GroupChecks.ofNoGroup(request);
+        };
     }
 
     /** Decides on the request of a leader (rule Q7). */

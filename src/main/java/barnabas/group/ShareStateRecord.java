@@ -10,8 +10,14 @@ public sealed interface ShareStateRecord extends GroupRecord {
     TopicIdPartition partition();
 
     /** The ranges are null in a tombstone. */
-    record Base(String group, TopicIdPartition partition, @Nullable ByteBuffer ranges) implements ShareStateRecord {}
+    record Base(
+            String group,
+            TopicIdPartition partition,
+            @Nullable ByteBuffer ranges) implements ShareStateRecord {}
 
     /** The state has no base, and is null in a tombstone. */
-    record Head(String group, TopicIdPartition partition, @Nullable ShareState state) implements ShareStateRecord {}
+    record Head(
+            String group,
+            TopicIdPartition partition,
+            @Nullable ShareState state) implements ShareStateRecord {}
 }

@@ -169,7 +169,7 @@ final class EventLog {
                     (header, position) ->
                             records.addAll(RecordBatches.records(bytes.slice(position, header.sizeInBytes()))));
         }
-        if (records.isEmpty() || records.get(records.size() - 1).offset() < offset) {
+        if (records.isEmpty() || records.getLast().offset() < offset) {
             throw new StorageException(
                     "persistenceId=" + persistenceId + " cannot be read at sequenceNr=" + (offset + 1)
                             + " though it ends at sequenceNr=" + log.endOffset(),

@@ -212,7 +212,7 @@ final class Cleaning {
                 writer.discard();
                 return group.get(0).size();
             }
-            cleaned = writer.finish(group.get(group.size() - 1).lastModifiedMs());
+            cleaned = writer.finish(group.getLast().lastModifiedMs());
             pass.runUnlessCancelled(() -> {
                 // BEFORE the log has a gap or lacks a tombstone (rule M7).
                 log.cleaner().raiseBounds(mappedTo, survivors.tombstonesBelow());
@@ -244,7 +244,7 @@ final class Cleaning {
      */
     @SuppressWarnings("ReferenceEquality")
     private boolean copy(List<Segment> group, RetainedRecords survivors, CleanedWriter writer) throws IOException {
-        long end = view.endOf(closed.indexOf(group.get(group.size() - 1)));
+        long end = view.endOf(closed.indexOf(group.getLast()));
         boolean changed = false;
         for (Segment segment : group) {
             long next = segment.baseOffset();

@@ -99,7 +99,7 @@ final class LogRecovery {
         if (endOffset < start.endOffset()) {
             beginAtStart();
         }
-        Segment active = segments.get(segments.size() - 1);
+        Segment active = segments.getLast();
         LogView.Active reach = new LogView.Active(
                 active.size(), active.size() == 0 ? -1 : active.appendIndex().maxTimestamp());
         Position end = new Position(lastEpoch(), endOffset);

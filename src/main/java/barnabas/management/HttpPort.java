@@ -39,7 +39,13 @@ public final class HttpPort {
      * @param visitors the users who may use the port besides the one of {@code access}
      * @param tls null for plain HTTP
      */
-    public record Settings(String name, String host, int port, Access access, Visitors visitors, @Nullable Tls tls) {}
+    public record Settings(
+            String name,
+            String host,
+            int port,
+            Access access,
+            Visitors visitors,
+            @Nullable Tls tls) {}
 
     /** What a port serves. */
     public interface Routes {

@@ -46,11 +46,12 @@ final class OpenApi implements Subject {
             ObjectNode operations = index.putObject("operations");
             JsonNode paths = mapper.valueToTree(
                     Api.object(TEXT.getBytes(StandardCharsets.UTF_8)).get("paths"));
-            paths.properties().forEach(path -> path.getValue().properties().stream()
-                    .filter(method -> method.getValue().has("summary"))
-                    .forEach(method -> operations.set(
-                            method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey(),
-                            method.getValue().get("summary"))));
+            paths.properties()
+                    .forEach(path -> path.getValue().properties().stream()
+                            .filter(method -> method.getValue().has("summary"))
+                            .forEach(method -> operations.set(
+                                    method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey(),
+                                    method.getValue().get("summary"))));
             return Json.raw(index.toPrettyString());
         }
 

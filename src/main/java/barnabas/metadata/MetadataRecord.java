@@ -66,6 +66,7 @@ public sealed interface MetadataRecord {
             String name,
             List<PartitionImage> partitions,
             Map<String, String> configs,
+
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirroredTopic origin)
             implements MetadataRecord {
         /** A topic that no mirror has created. */
@@ -86,7 +87,9 @@ public sealed interface MetadataRecord {
             List<BrokerId> replicas,
             List<BrokerId> adding,
             List<BrokerId> removing,
+
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MoveReason reason,
+
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean manual,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BrokerId> placement)
             implements MetadataRecord {

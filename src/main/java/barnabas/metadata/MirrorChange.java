@@ -24,8 +24,11 @@ public sealed interface MirrorChange {
     record Create(MirrorImage mirror) implements MirrorChange {}
 
     /** Null leaves a value as it is. Topics that are copied already stay so. */
-    record Update(String mirror, @Nullable String topics, @Nullable String exclude, @Nullable Long throttle)
-            implements MirrorChange {}
+    record Update(
+            String mirror,
+            @Nullable String topics,
+            @Nullable String exclude,
+            @Nullable Long throttle) implements MirrorChange {}
 
     record Delete(String mirror) implements MirrorChange {}
 

@@ -60,26 +60,21 @@ public final class MirrorUpdates {
     }
 
     private Outcome decide(MirrorChange change) {
-        if (change instanceof MirrorChange.Create create) {
-            return create(create.mirror());
-        } else if (change instanceof MirrorChange.Update update) {
-            return update(update);
-        } else if (change instanceof MirrorChange.CopySettings copy) {
-            return copySettings(copy);
-        } else if (change instanceof MirrorChange.Delete delete) {
-            return delete(delete.mirror());
-        } else if (change instanceof MirrorChange.AddTopic add) {
-            return addTopic(add);
-        } else if (change instanceof MirrorChange.AddPartitions add) {
-            return addPartitions(add);
-        } else if (change instanceof MirrorChange.BeginEra begin) {
-            Decision<Outcome> decision = EraChange.decide(image, begin);
-            decision.records().forEach(this::add);
-            return decision.answer();
-        } else if (change instanceof MirrorChange.Stop stop) {
-            return stop(stop);
-        }
-        return promote((MirrorChange.Promote) change);
+        return switch (change) {
+            case MirrorChange.Create create -> create(create.mirror());
+            case MirrorChange.Update update -> update(update);
+            case MirrorChange.CopySettings copy -> copySettings(copy);
+            case MirrorChange.Delete delete -> delete(delete.mirror());
+            case MirrorChange.AddTopic add -> addTopic(add);
+            case MirrorChange.AddPartitions add -> addPartitions(add);
+            case MirrorChange.BeginEra begin -> {
+                Decision<Outcome> decision = EraChange.decide(image, begin);
+                decision.records().forEach(this::add);
+                yield decision.answer();
+            }
+            case MirrorChange.Stop stop -> stop(stop);
+            case MirrorChange.Promote promote -> promote(promote);
+        };
     }
 
     private Outcome create(MirrorImage mirror) {

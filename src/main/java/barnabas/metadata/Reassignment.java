@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param replicas the preferred leader first. Null cancels the move that is under way, and returns to the replicas
  *     before it
  */
-public record Reassignment(String topic, int partition, @Nullable List<BrokerId> replicas) {
+public record Reassignment(
+        String topic, int partition, @Nullable List<BrokerId> replicas) {
     public Reassignment {
         replicas = replicas == null ? null : List.copyOf(replicas);
     }

@@ -33,7 +33,10 @@ public final class CopyPlan {
     public static final int FAILURES_MAX = 3;
 
     /** The caller appends first, and then fetches from another offset or stops. */
-    public record Step(@Nullable Append append, OptionalLong fetchFrom, @Nullable String stop) {
+    public record Step(
+            @Nullable Append append,
+            OptionalLong fetchFrom,
+            @Nullable String stop) {
         static final Step NOTHING = new Step(null, OptionalLong.empty(), null);
     }
 

@@ -103,9 +103,10 @@ public record PromotionCheck(List<TopicImage> topics, Map<TopicPartition, Partit
 
     /** Whether each promotion batch is committed. */
     public boolean areAllPromoted() {
-        return topics.stream().allMatch(topic -> topic.partitions().stream()
-                .map(partition -> reports.get(new TopicPartition(topic.name(), partition.partition())))
-                .allMatch(report -> report != null && report.isPromoted()));
+        return topics.stream()
+                .allMatch(topic -> topic.partitions().stream()
+                        .map(partition -> reports.get(new TopicPartition(topic.name(), partition.partition())))
+                        .allMatch(report -> report != null && report.isPromoted()));
     }
 
     /** The groups that have gone on at the source since their offsets were read for the promotion. */

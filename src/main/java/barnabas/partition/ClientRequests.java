@@ -96,8 +96,8 @@ final class ClientRequests {
     /** Puts the held requests of a producer back in front of the others, in their order. */
     void release(long producerId) {
         List<Waiting> released = held.remove(producerId);
-        for (int i = released == null ? 0 : released.size(); i > 0; i--) {
-            waiting.addFirst(released.get(i - 1));
+        if (released != null) {
+            released.reversed().forEach(waiting::addFirst);
         }
     }
 

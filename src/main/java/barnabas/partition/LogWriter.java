@@ -112,7 +112,7 @@ final class LogWriter extends EventSourcedBehavior<LogWriter.Write, PartitionEve
 
     private Effect<PartitionEvent, Replayed> onWrite(Replayed replayed, Write write) {
         List<BatchAppended> batches = write.batches();
-        long endOffset = batches.get(batches.size() - 1).header().nextOffset();
+        long endOffset = batches.getLast().header().nextOffset();
         return Effect()
                 .persist(List.<PartitionEvent>copyOf(batches))
                 .thenRun(after -> tell(new ReplicaEvent.Written(endOffset, lastSequenceNumber(context))));

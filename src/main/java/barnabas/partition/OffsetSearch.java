@@ -120,9 +120,7 @@ record OffsetSearch(Published now, IsolationLevel isolation) {
 
     private OffsetAndTimestamp uploaded(RemotePartition remote, long timestamp) throws NotLoadedException {
         List<RemoteSegment> segments = remote.uploaded().segments();
-        Position end = segments.isEmpty()
-                ? Position.START
-                : segments.get(segments.size() - 1).end();
+        Position end = segments.isEmpty() ? Position.START : segments.getLast().end();
         if (timestamp == LATEST_TIERED) {
             return segments.isEmpty() ? NO_OFFSET : offset(end.endOffset() - 1, end.epoch());
         }

@@ -70,8 +70,10 @@ sealed interface RaftCommand extends ReplicaCommand {
     record Stored(long sequence, @Nullable Throwable failure) implements RaftCommand {}
 
     /** The batches for a follower have been read. {@code records} is null if there are none or the read has failed. */
-    record FeedRead(Output.SendBatches feed, @Nullable ByteBuffer records, @Nullable Throwable failure)
-            implements RaftCommand {}
+    record FeedRead(
+            Output.SendBatches feed,
+            @Nullable ByteBuffer records,
+            @Nullable Throwable failure) implements RaftCommand {}
 
     /** Everything is recorded or flushed that has to be BEFORE acknowledgements rely on {@code to} (rule M5). */
     record FlushChanging(TopicSettings.Flush to, @Nullable Throwable failure) implements RaftCommand {}
@@ -112,26 +114,19 @@ sealed interface RaftCommand extends ReplicaCommand {
 
     /** Answers a command that will not be carried out. */
     static void refuse(RaftCommand command, Errors error) {
-        if (command instanceof DeleteRecords delete) {
-            delete.reply().complete(new Replica.DeletedRecords(error, -1));
-        } else if (command instanceof Transfer transfer) {
-            transfer.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
-        } else if (command instanceof HandOver handOver) {
-            handOver.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
-        } else if (command instanceof CommittedVoters voters) {
-            voters.reply().complete(Set.of());
-        } else if (command instanceof DescribeProducers describe) {
-            describe.reply().complete(new Replica.Producers(Errors.NOT_LEADER_OR_FOLLOWER, List.of()));
-        } else if (command instanceof EndTransaction end) {
-            end.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
-        } else if (command instanceof FindCopyEnd find) {
-            find.reply().complete(Optional.empty());
-        } else if (command instanceof FindNextVoters find) {
-            find.reply().complete(Optional.empty());
-        } else if (command instanceof Copy copy) {
-            copy.reply().complete(CopyTarget.Result.REFUSED);
-        } else if (command instanceof Received incoming) {
-            incoming.done().run();
+        switch (command) {
+            case DeleteRecords delete -> delete.reply().complete(new Replica.DeletedRecords(error, -1));
+            case Transfer transfer -> transfer.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
+            case HandOver handOver -> handOver.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
+            case CommittedVoters voters -> voters.reply().complete(Set.of());
+            case DescribeProducers describe ->
+                describe.reply().complete(new Replica.Producers(Errors.NOT_LEADER_OR_FOLLOWER, List.of()));
+            case EndTransaction end -> end.reply().complete(Errors.NOT_LEADER_OR_FOLLOWER);
+            case FindCopyEnd find -> find.reply().complete(Optional.empty());
+            case FindNextVoters find -> find.reply().complete(Optional.empty());
+            case Copy copy -> copy.reply().complete(CopyTarget.Result.REFUSED);
+            case Received incoming -> incoming.done().run();
+            default -> {}
         }
     }
 }

@@ -222,49 +222,44 @@ final class RaftDriver {
     // commands
 
     void handle(RaftCommand command) {
-        if (command instanceof RaftCommand.Received incoming) {
-            onReceived(incoming);
-        } else if (command instanceof RaftCommand.Tick timer) {
-            onTimer(timer);
-        } else if (command instanceof RaftCommand.Later later) {
-            if (later.to() == mailbox) {
-                handle(later.result());
+        switch (command) {
+            case RaftCommand.Received incoming -> onReceived(incoming);
+            case RaftCommand.Tick timer -> onTimer(timer);
+            case RaftCommand.Later later -> {
+                if (later.to() == mailbox) {
+                    handle(later.result());
+                }
             }
-        } else if (command instanceof RaftCommand.Stored stored) {
-            stored(stored);
-        } else if (command instanceof RaftCommand.FeedRead read) {
-            feedRead(read);
-        } else if (command instanceof RaftCommand.Announced announced) {
-            input(new Input.LeaderAnnounced(announced.leader(), announced.epoch()));
-        } else if (command instanceof RaftCommand.FlushChanging changing) {
-            flushChanges.finish(changing, outputs.readers().settings().flush()).forEach(this::input);
-        } else if (command instanceof RaftCommand.StartMoved moved) {
-            startMoved(moved);
-        } else if (command instanceof RaftCommand.OfStore result) {
-            inputIfAny(tiering.on(result));
-            processPending();
-        } else if (command instanceof RaftCommand.DeleteRecords delete) {
-            deleteRecords(delete);
-        } else if (command instanceof RaftCommand.Transfer transfer) {
-            transfer(transfers.transferTo(transfer.to(), transfer.reply()));
-        } else if (command instanceof RaftCommand.HandOver handOver) {
-            handOver(handOver.reply());
-        } else if (command instanceof RaftCommand.EndTransaction end) {
-            requests.markers().add(end.request(), end.reply());
-            scheduleProposal();
-        } else if (command instanceof RaftCommand.Joined joined) {
-            proposer.joined(joined);
-            processPending();
-        } else if (command instanceof RaftCommand.CommittedVoters asked) {
-            asked.reply().complete(committedVoters());
-        } else if (command instanceof RaftCommand.DescribeProducers describe) {
-            describe.reply()
-                    .complete(new Producers(Errors.NONE, appender.producers().active()));
-        } else if (command instanceof RaftCommand.OfMirror ofMirror) {
-            handleOfMirror(ofMirror);
-        } else {
-            throw new IllegalArgumentException(
-                    "unknown command=" + command.getClass().getName());
+            case RaftCommand.Stored stored -> stored(stored);
+            case RaftCommand.FeedRead read -> feedRead(read);
+            case RaftCommand.Announced announced ->
+                input(new Input.LeaderAnnounced(announced.leader(), announced.epoch()));
+            case RaftCommand.FlushChanging changing ->
+                flushChanges
+                        .finish(changing, outputs.readers().settings().flush())
+                        .forEach(this::input);
+            case RaftCommand.StartMoved moved -> startMoved(moved);
+            case RaftCommand.OfStore result -> {
+                inputIfAny(tiering.on(result));
+                processPending();
+            }
+            case RaftCommand.DeleteRecords delete -> deleteRecords(delete);
+            case RaftCommand.Transfer transfer -> transfer(transfers.transferTo(transfer.to(), transfer.reply()));
+            case RaftCommand.HandOver handOver -> handOver(handOver.reply());
+            case RaftCommand.EndTransaction end -> {
+                requests.markers().add(end.request(), end.reply());
+                scheduleProposal();
+            }
+            case RaftCommand.Joined joined -> {
+                proposer.joined(joined);
+                processPending();
+            }
+            case RaftCommand.CommittedVoters asked -> asked.reply().complete(committedVoters());
+            case RaftCommand.DescribeProducers describe ->
+                describe.reply()
+                        .complete(
+                                new Producers(Errors.NONE, appender.producers().active()));
+            case RaftCommand.OfMirror ofMirror -> handleOfMirror(ofMirror);
         }
     }
 
@@ -331,9 +326,8 @@ final class RaftDriver {
                 outputs.checkInSync();
             }
             case SUCCESSOR -> outputs.successorKnown();
-            case HELD -> outputs.reads()
-                    .takeHeld(outputs.status())
-                    .forEach(feed -> inputIfAny(outputs.sendBatches(feed)));
+            case HELD ->
+                outputs.reads().takeHeld(outputs.status()).forEach(feed -> inputIfAny(outputs.sendBatches(feed)));
             case STORE -> {
                 tiering.onPauseOver();
                 processPending();

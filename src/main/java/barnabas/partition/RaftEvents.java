@@ -209,13 +209,15 @@ final class RaftEvents {
 
     void noticed(Notice notice) {
         switch (notice) {
-            case DATA_MAY_BE_LOST -> events.emit(event(
-                    EventKind.DATA_AT_RISK,
-                    "acknowledged records may be lost: after a power failure, too few voters are certain"
-                            + " to have kept all records"));
-            case CONTRADICTION -> events.emit(event(
-                    EventKind.LOG_CONTRADICTED,
-                    "the leader's log contradicts committed records, so the replica has stopped"));
+            case DATA_MAY_BE_LOST ->
+                events.emit(event(
+                        EventKind.DATA_AT_RISK,
+                        "acknowledged records may be lost: after a power failure, too few voters are certain"
+                                + " to have kept all records"));
+            case CONTRADICTION ->
+                events.emit(event(
+                        EventKind.LOG_CONTRADICTED,
+                        "the leader's log contradicts committed records, so the replica has stopped"));
             case TRANSFER_FAILED -> {
                 events.emit(event(
                         EventKind.TRANSFER_FAILED,
@@ -223,8 +225,9 @@ final class RaftEvents {
                 successor = null;
             }
             case DISK_HANGS, DISK_ANSWERS -> {} // if a leader steps down because of it, that event names the reason
-            case SOUND_AGAIN -> events.emit(
-                    event(EventKind.REPLICA_ONLINE, "it has caught up with its leader, and its vote counts again"));
+            case SOUND_AGAIN ->
+                events.emit(
+                        event(EventKind.REPLICA_ONLINE, "it has caught up with its leader, and its vote counts again"));
         }
     }
 

@@ -170,11 +170,12 @@ final class RaftOutputs implements ReplicaLoop.Host<BatchBytes> {
                 mailbox.log().info("partition={} has caught up with its leader, and its vote counts again", id);
                 storage.markSound();
             }
-            case DATA_MAY_BE_LOST -> mailbox.log()
-                    .error(
-                            "partition={} acknowledged records may be lost: after a power failure, too few voters are"
-                                    + " certain to have kept all records",
-                            id);
+            case DATA_MAY_BE_LOST ->
+                mailbox.log()
+                        .error(
+                                "partition={} acknowledged records may be lost: after a power failure, too few voters are"
+                                        + " certain to have kept all records",
+                                id);
             case CONTRADICTION -> {
                 contradicted = true;
                 fail("the leader's log contradicts committed records");

@@ -267,8 +267,13 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     /** Moves the files of a damaged log aside. The replica no longer votes until it has copied the log (rule L8). */
     CompletionStage<?> setAside() {
         boolean repairing = state().damaged();
-        return update(ReplicaRecord::asDamaged).thenCompose(recorded -> shared.directory()
-                .setAside(PartitionFolder.of(id), repairing, shared.clock().millis(), shared.blocking()));
+        return update(ReplicaRecord::asDamaged)
+                .thenCompose(recorded -> shared.directory()
+                        .setAside(
+                                PartitionFolder.of(id),
+                                repairing,
+                                shared.clock().millis(),
+                                shared.blocking()));
     }
 
     /**
@@ -285,14 +290,16 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
     /** Deletes everything of a replica whose topic is deleted. */
     CompletionStage<?> remove() {
         shared.producers().memory().release(id);
-        return release().thenCompose(released -> deleteFolder()).thenCompose(deleted -> shared.stateLog()
-                .remove(id.topicIdPartition()));
+        return release()
+                .thenCompose(released -> deleteFolder())
+                .thenCompose(deleted -> shared.stateLog().remove(id.topicIdPartition()));
     }
 
     private CompletionStage<?> deleteFolder() {
         PartitionFolder folder = PartitionFolder.of(id);
-        return shared.directory().delete(folder, shared.blocking()).thenRun(() -> shared.files()
-                .deleted(shared.directory().folder(folder)));
+        return shared.directory()
+                .delete(folder, shared.blocking())
+                .thenRun(() -> shared.files().deleted(shared.directory().folder(folder)));
     }
 
     private BiConsumer<Object, @Nullable Throwable> logFailure(Level level, String what) {

@@ -1,6 +1,7 @@
 package barnabas.partition;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ public final class ReplicaWatch {
     /** Returns the current replica, or null. Changes after this call are reported. */
     public @Nullable Replica refresh() {
         Replica current = find.get();
-        if (current != watched) {
+        if (!Objects.equals(current, watched)) {
             close();
             watched = current;
         }

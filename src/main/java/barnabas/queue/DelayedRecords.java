@@ -28,7 +28,7 @@ final class DelayedRecords {
         this.intervals = new Intervals(intervalsMax, stored);
         this.lastDequeued = saved.mark();
         this.unreadRecords = saved.count();
-        this.unreadTo = stored.isEmpty() ? 0 : stored.get(stored.size() - 1).last() + 1;
+        this.unreadTo = stored.isEmpty() ? 0 : stored.getLast().last() + 1;
         readUpTo(0);
     }
 

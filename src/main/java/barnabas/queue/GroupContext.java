@@ -97,7 +97,7 @@ final class GroupContext {
 
     void reportOutcome(SharePartitionRef partition, Settlement how, long records) {
         List<QueueStep.Settled> settled = step.settled();
-        QueueStep.Settled last = settled.isEmpty() ? null : settled.get(settled.size() - 1);
+        QueueStep.Settled last = settled.isEmpty() ? null : settled.getLast();
         if (last != null && last.partition().equals(partition) && last.how() == how) {
             settled.set(settled.size() - 1, new QueueStep.Settled(partition, how, last.records() + records));
         } else {

@@ -47,7 +47,7 @@ final class Intervals {
 
     /** Counts a record that is covered already, or that follows all intervals. */
     void add(long offset) {
-        Interval last = intervals.isEmpty() ? null : intervals.get(intervals.size() - 1);
+        Interval last = intervals.isEmpty() ? null : intervals.getLast();
         if (last == null || offset - last.last > (intervals.size() < max ? 1 : closestGap)) {
             closestGap = last == null ? 1 : Math.min(closestGap, offset - last.last);
             intervals.add(new Interval(offset, offset));

@@ -59,9 +59,7 @@ final class Locks {
         List<ShareResponse.Delivered> delivered = new ArrayList<>();
         forEachLocked(ticket, found.inResponse(), run -> addTo(delivered, run));
         if (!found.inResponse().equals(locked)) {
-            long lastInResponse = delivered.isEmpty()
-                    ? -1
-                    : delivered.get(delivered.size() - 1).last();
+            long lastInResponse = delivered.isEmpty() ? -1 : delivered.getLast().last();
             forEachLocked(ticket, locked, run -> {
                 if (run.first > lastInResponse) {
                     unlockWithoutAttempt(run);
@@ -159,11 +157,12 @@ final class Locks {
                 context.reportOutcome(partition, Settlement.REJECTED, run.size());
                 records.markDead(run, run.failedAttempts + 1, DeadCause.REJECTED, saves.markChangedUrgently());
             }
-            case RENEW -> records.lock(
-                    run,
-                    run.member,
-                    run.ticket,
-                    context.nowMs() + context.settings().lockMs());
+            case RENEW ->
+                records.lock(
+                        run,
+                        run.member,
+                        run.ticket,
+                        context.nowMs() + context.settings().lockMs());
         }
     }
 

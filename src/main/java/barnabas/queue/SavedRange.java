@@ -26,12 +26,11 @@ public record SavedRange(long first, long last, State state, int attempts, long 
     static List<SavedRange> of(Collection<Run> runs) {
         List<SavedRange> ranges = new ArrayList<>();
         for (Run run : runs) {
-            State state =
-                    switch (run.state) {
-                        case AVAILABLE, LOCKED -> State.AVAILABLE;
-                        case BACKING_OFF -> State.WAITING;
-                        case DEAD -> run.cause == DeadCause.REJECTED ? State.REJECTED : State.OUT_OF_ATTEMPTS;
-                    };
+            State state = switch (run.state) {
+                case AVAILABLE, LOCKED -> State.AVAILABLE;
+                case BACKING_OFF -> State.WAITING;
+                case DEAD -> run.cause == DeadCause.REJECTED ? State.REJECTED : State.OUT_OF_ATTEMPTS;
+            };
             long untilMs = state == State.WAITING ? run.untilWallMs : 0;
             append(ranges, new SavedRange(run.first, run.last, state, run.failedAttempts, untilMs));
         }

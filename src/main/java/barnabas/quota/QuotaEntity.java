@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param user null if the quota does not depend on it. The same holds for the others
  */
-public record QuotaEntity(@Nullable String user, @Nullable String clientId, @Nullable String ip) {
+public record QuotaEntity(
+        @Nullable String user,
+        @Nullable String clientId,
+        @Nullable String ip) {
     /** No name is empty. */
     public static final String DEFAULT = "";
 

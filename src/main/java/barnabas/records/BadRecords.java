@@ -34,7 +34,7 @@ final class BadRecords {
 
     /** A record can arrive here twice in a row, for two reasons. It is named once. */
     private void add(int index) {
-        boolean known = !indexes.isEmpty() && indexes.get(indexes.size() - 1) == index;
+        boolean known = !indexes.isEmpty() && indexes.getLast() == index;
         if (!known && indexes.size() <= NAMED_MAX) {
             indexes.add(index);
         }

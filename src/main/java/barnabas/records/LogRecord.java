@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param timestamp in milliseconds, or {@link BatchHeader#NO_TIMESTAMP}
  */
 public record LogRecord(
-        long offset, long timestamp, @Nullable ByteBuffer key, @Nullable ByteBuffer value, List<Header> headers) {
+        long offset,
+        long timestamp,
+        @Nullable ByteBuffer key,
+        @Nullable ByteBuffer value,
+        List<Header> headers) {
     public LogRecord {
         headers = List.copyOf(headers);
     }

@@ -87,24 +87,19 @@ final class FrameCodec {
     }
 
     private static int bytesAtMost(Frame frame) {
-        if (frame instanceof Frame.Hello hello) {
-            return 64 + 3 * hello.clusterId().orElse("").length();
-        } else if (frame instanceof Frame.LeaderList list) {
-            return 5 + list.partitions().stream().mapToInt(FrameCodec::bytes).sum();
-        } else if (frame instanceof Frame.InSync inSync) {
-            return bytes(inSync);
-        } else if (frame instanceof Frame.Unreachable unreachable) {
-            return 2 + BROKER_BYTES * unreachable.brokers().size();
-        } else if (frame instanceof Frame.Relayed relayed) {
-            return BROKER_BYTES + 1 + bytesAtMost(relayed.announcement());
-        } else if (frame instanceof Frame.RaftMessage raft) {
-            return PARTITION_BYTES + Integer.BYTES + MessageCodec.bytesAtMost(raft.message());
-        } else if (frame instanceof Frame.Request request) {
-            return REQUEST_BYTES + request.body().remaining();
-        } else if (frame instanceof Frame.Response response) {
-            return REQUEST_BYTES + response.body().remaining();
-        }
-        return PARTITION_BYTES + Long.BYTES;
+        return switch (frame) {
+            case Frame.Hello hello -> 64 + 3 * hello.clusterId().orElse("").length();
+            case Frame.LeaderList list ->
+                5 + list.partitions().stream().mapToInt(FrameCodec::bytes).sum();
+            case Frame.InSync inSync -> bytes(inSync);
+            case Frame.Unreachable unreachable ->
+                2 + BROKER_BYTES * unreachable.brokers().size();
+            case Frame.Relayed relayed -> BROKER_BYTES + 1 + bytesAtMost(relayed.announcement());
+            case Frame.RaftMessage raft -> PARTITION_BYTES + Integer.BYTES + MessageCodec.bytesAtMost(raft.message());
+            case Frame.Request request -> REQUEST_BYTES + request.body().remaining();
+            case Frame.Response response -> REQUEST_BYTES + response.body().remaining();
+            default -> PARTITION_BYTES + Long.BYTES;
+        };
     }
 
     private static int bytes(Frame.InSync inSync) {
@@ -112,58 +107,73 @@ final class FrameCodec {
     }
 
     private static byte putBody(Frame frame, ByteBuffer out) {
-        if (frame instanceof Frame.RaftMessage raft) {
-            put(raft.partition(), out);
-            out.putInt(raft.recordsBytes());
-            MessageCodec.put(raft.message(), out);
-            return RAFT_MESSAGE;
-        } else if (frame instanceof Frame.Request request) {
-            put(request.number(), request.kind(), request.body(), out);
-            return REQUEST;
-        } else if (frame instanceof Frame.Response response) {
-            put(response.number(), response.kind(), response.body(), out);
-            return RESPONSE;
-        } else if (frame instanceof Frame.Ping ping) {
-            out.putLong(ping.sentMs());
-            return PING;
-        } else if (frame instanceof Frame.Echo echo) {
-            out.putLong(echo.sentMs());
-            return ECHO;
-        } else if (frame instanceof Frame.Credit credit) {
-            out.putLong(credit.doneBytes());
-            return CREDIT;
-        } else if (frame instanceof Frame.Lead lead) {
-            put(lead.partition(), out);
-            out.putInt(lead.epoch());
-            return LEAD;
-        } else if (frame instanceof Frame.Withdraw withdraw) {
-            put(withdraw.partition(), out);
-            out.putInt(withdraw.epoch());
-            return WITHDRAW;
-        } else if (frame instanceof Frame.InSync inSync) {
-            put(inSync, out);
-            return IN_SYNC;
-        } else if (frame instanceof Frame.Unreachable unreachable) {
-            put(unreachable.brokers(), out);
-            return UNREACHABLE;
-        } else if (frame instanceof Frame.Relayed relayed) {
-            put(relayed, out);
-            return RELAYED;
-        } else if (frame instanceof Frame.RelayEnded ended) {
-            out.putInt(ended.origin().value());
-            return RELAY_ENDED;
-        } else if (frame instanceof Frame.LeaderList list) {
-            out.put((byte) (list.last() ? 1 : 0)).putInt(list.partitions().size());
-            list.partitions().forEach(partition -> put(partition, out));
-            return LEADER_LIST;
-        } else if (frame instanceof Frame.Hello hello) {
-            put(hello, out);
-            return HELLO;
-        } else if (frame instanceof Frame.Fenced fenced) {
-            out.putLong(fenced.incarnation());
-            return FENCED;
-        }
-        throw new IllegalStateException("frame=" + frame);
+        return switch (frame) {
+            case Frame.RaftMessage raft -> {
+                put(raft.partition(), out);
+                out.putInt(raft.recordsBytes());
+                MessageCodec.put(raft.message(), out);
+                yield RAFT_MESSAGE;
+            }
+            case Frame.Request request -> {
+                put(request.number(), request.kind(), request.body(), out);
+                yield REQUEST;
+            }
+            case Frame.Response response -> {
+                put(response.number(), response.kind(), response.body(), out);
+                yield RESPONSE;
+            }
+            case Frame.Ping ping -> {
+                out.putLong(ping.sentMs());
+                yield PING;
+            }
+            case Frame.Echo echo -> {
+                out.putLong(echo.sentMs());
+                yield ECHO;
+            }
+            case Frame.Credit credit -> {
+                out.putLong(credit.doneBytes());
+                yield CREDIT;
+            }
+            case Frame.Lead lead -> {
+                put(lead.partition(), out);
+                out.putInt(lead.epoch());
+                yield LEAD;
+            }
+            case Frame.Withdraw withdraw -> {
+                put(withdraw.partition(), out);
+                out.putInt(withdraw.epoch());
+                yield WITHDRAW;
+            }
+            case Frame.InSync inSync -> {
+                put(inSync, out);
+                yield IN_SYNC;
+            }
+            case Frame.Unreachable unreachable -> {
+                put(unreachable.brokers(), out);
+                yield UNREACHABLE;
+            }
+            case Frame.Relayed relayed -> {
+                put(relayed, out);
+                yield RELAYED;
+            }
+            case Frame.RelayEnded ended -> {
+                out.putInt(ended.origin().value());
+                yield RELAY_ENDED;
+            }
+            case Frame.LeaderList list -> {
+                out.put((byte) (list.last() ? 1 : 0)).putInt(list.partitions().size());
+                list.partitions().forEach(partition -> put(partition, out));
+                yield LEADER_LIST;
+            }
+            case Frame.Hello hello -> {
+                put(hello, out);
+                yield HELLO;
+            }
+            case Frame.Fenced fenced -> {
+                out.putLong(fenced.incarnation());
+                yield FENCED;
+            }
+        };
     }
 
     private static void put(Frame.Hello hello, ByteBuffer out) {

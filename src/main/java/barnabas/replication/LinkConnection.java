@@ -452,16 +452,19 @@ final class LinkConnection extends AbstractActorWithTimers {
     }
 
     private boolean onAnnouncement(Peer remote, Frame.Hello remoteHello, Frame frame) {
-        if (frame instanceof Frame.Lead lead) {
-            remote.onAnnounced(session, lead.partition(), lead.epoch());
-            router.onAnnounced(new ReplicaId(remote.id(), remoteHello.directory()), lead.partition(), lead.epoch());
-        } else if (frame instanceof Frame.Withdraw withdraw) {
-            remote.onWithdrawn(session, withdraw.partition(), withdraw.epoch());
-            router.onWithdrawn(withdraw.partition());
-        } else if (frame instanceof Frame.InSync inSync) {
-            remote.onInSync(session, inSync);
-        } else {
-            return false;
+        switch (frame) {
+            case Frame.Lead lead -> {
+                remote.onAnnounced(session, lead.partition(), lead.epoch());
+                router.onAnnounced(new ReplicaId(remote.id(), remoteHello.directory()), lead.partition(), lead.epoch());
+            }
+            case Frame.Withdraw withdraw -> {
+                remote.onWithdrawn(session, withdraw.partition(), withdraw.epoch());
+                router.onWithdrawn(withdraw.partition());
+            }
+            case Frame.InSync inSync -> remote.onInSync(session, inSync);
+            default -> {
+                return false;
+            }
         }
         router.relay().relay(remote.id(), frame);
         return true;

@@ -50,43 +50,49 @@ final class MessageCodec {
 
     static void put(Message message, ByteBuffer out) {
         int kindAt = out.position();
-        if (message instanceof Message.Append append) {
-            begin(APPEND, message, out);
-            put(append.previous(), out);
-            out.putLong(append.commit()).putLong(append.leaderEnd());
-            put(append.starts(), kindAt, out);
-        } else if (message instanceof Message.AppendReply reply) {
-            begin(APPEND_REPLY, message, out);
-            out.putLong(reply.requestedOffset());
-            put(reply.matched(), out);
-            out.putLong(reply.acked());
-            put(reply.hint(), out);
-            put(reply.sound(), out);
-            out.putLong(reply.highWatermark());
-            put(reply.starts(), kindAt, out);
-        } else if (message instanceof Message.VoteRequest request) {
-            begin(VOTE_REQUEST, message, out);
-            put(request.preVote(), out);
-            put(request.position(), out);
-            out.putInt(request.handedOverBy());
-        } else if (message instanceof Message.VoteReply reply) {
-            begin(VOTE_REPLY, message, out);
-            out.putInt(reply.requestedTerm());
-            put(reply.preVote(), out);
-            put(reply.granted(), out);
-            put(reply.sound(), out);
-            put(reply.starts(), kindAt, out);
-        } else if (message instanceof Message.Reset reset) {
-            begin(RESET, message, out);
-            put(reset.start(), out);
-            put(reset.membership(), out);
-            out.putLong(reset.tombstonesBelow());
-            putLogStart(reset.explicitLogStart(), kindAt, out);
-        } else if (message instanceof Message.TakeOver takeOver) {
-            begin(TAKE_OVER, message, out);
-            out.putLong(takeOver.commit());
-        } else {
-            begin(NEWER_EPOCH, message, out);
+        switch (message) {
+            case Message.Append append -> {
+                begin(APPEND, message, out);
+                put(append.previous(), out);
+                out.putLong(append.commit()).putLong(append.leaderEnd());
+                put(append.starts(), kindAt, out);
+            }
+            case Message.AppendReply reply -> {
+                begin(APPEND_REPLY, message, out);
+                out.putLong(reply.requestedOffset());
+                put(reply.matched(), out);
+                out.putLong(reply.acked());
+                put(reply.hint(), out);
+                put(reply.sound(), out);
+                out.putLong(reply.highWatermark());
+                put(reply.starts(), kindAt, out);
+            }
+            case Message.VoteRequest request -> {
+                begin(VOTE_REQUEST, message, out);
+                put(request.preVote(), out);
+                put(request.position(), out);
+                out.putInt(request.handedOverBy());
+            }
+            case Message.VoteReply reply -> {
+                begin(VOTE_REPLY, message, out);
+                out.putInt(reply.requestedTerm());
+                put(reply.preVote(), out);
+                put(reply.granted(), out);
+                put(reply.sound(), out);
+                put(reply.starts(), kindAt, out);
+            }
+            case Message.Reset reset -> {
+                begin(RESET, message, out);
+                put(reset.start(), out);
+                put(reset.membership(), out);
+                out.putLong(reset.tombstonesBelow());
+                putLogStart(reset.explicitLogStart(), kindAt, out);
+            }
+            case Message.TakeOver takeOver -> {
+                begin(TAKE_OVER, message, out);
+                out.putLong(takeOver.commit());
+            }
+            case Message.NewerEpoch _ -> begin(NEWER_EPOCH, message, out);
         }
     }
 
@@ -109,23 +115,27 @@ final class MessageCodec {
         int term = in.getInt();
         return switch (kind & ~WITH_LOG_START) {
             case VOTE_REQUEST -> new Message.VoteRequest(from, to, term, flag(in), position(in), in.getInt());
-            case VOTE_REPLY -> new Message.VoteReply(
-                    from, to, term, in.getInt(), flag(in), flag(in), flag(in), starts(hasLogStart, in));
-            case APPEND -> new Message.Append(
-                    from, to, term, position(in), List.of(), in.getLong(), in.getLong(), starts(hasLogStart, in));
-            case APPEND_REPLY -> new Message.AppendReply(
-                    from,
-                    to,
-                    term,
-                    in.getLong(),
-                    flag(in),
-                    in.getLong(),
-                    position(in),
-                    flag(in),
-                    in.getLong(),
-                    starts(hasLogStart, in));
-            case RESET -> new Message.Reset(
-                    from, to, term, position(in), membership(in), in.getLong(), logStart(hasLogStart, in));
+            case VOTE_REPLY ->
+                new Message.VoteReply(
+                        from, to, term, in.getInt(), flag(in), flag(in), flag(in), starts(hasLogStart, in));
+            case APPEND ->
+                new Message.Append(
+                        from, to, term, position(in), List.of(), in.getLong(), in.getLong(), starts(hasLogStart, in));
+            case APPEND_REPLY ->
+                new Message.AppendReply(
+                        from,
+                        to,
+                        term,
+                        in.getLong(),
+                        flag(in),
+                        in.getLong(),
+                        position(in),
+                        flag(in),
+                        in.getLong(),
+                        starts(hasLogStart, in));
+            case RESET ->
+                new Message.Reset(
+                        from, to, term, position(in), membership(in), in.getLong(), logStart(hasLogStart, in));
             case TAKE_OVER -> new Message.TakeOver(from, to, term, in.getLong());
             case NEWER_EPOCH -> new Message.NewerEpoch(from, to, term);
             default -> throw new IllegalArgumentException("message kind=" + kind + " is not known");

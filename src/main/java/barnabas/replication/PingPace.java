@@ -36,12 +36,11 @@ record PingPace(long intervalMs, int linksAtFullPace) {
 
     /** All brokers leave out the same rounds. A ping that is overdue leaves in any round. */
     long cutoffInRoundMs(Cadence cadence, long wallClockMs, long nowMs) {
-        int roundsLeftOut =
-                switch (cadence) {
-                    case EACH_ROUND -> 0;
-                    case EVERY_SECOND_ROUND -> Math.floorMod(Math.floorDiv(wallClockMs + slackMs(), intervalMs), 2);
-                    case AFTER_THE_OTHER_END -> 2;
-                };
+        int roundsLeftOut = switch (cadence) {
+            case EACH_ROUND -> 0;
+            case EVERY_SECOND_ROUND -> Math.floorMod(Math.floorDiv(wallClockMs + slackMs(), intervalMs), 2);
+            case AFTER_THE_OTHER_END -> 2;
+        };
         return nowMs - roundsLeftOut * intervalMs - slackMs();
     }
 

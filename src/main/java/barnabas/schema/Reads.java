@@ -26,42 +26,44 @@ record Reads(SchemaState state) {
     static final int PAGE_VERSIONS = 1000;
 
     SchemaResponse answer(SchemaRequest.Read request) {
-        if (request instanceof GetSchema get) {
-            return found(state.requireSchema(get.id()));
-        } else if (request instanceof GetSchemaByGuid get) {
-            return found(state.withGuid(get.guid())
-                    .orElseThrow(() -> SchemaError.UNKNOWN_SCHEMA.because(
-                            "There is no schema with the GUID " + get.guid() + ".")));
-        } else if (request instanceof GetVersion get) {
-            Version version = state.requireVersion(get.key(), get.visibility());
-            return new FoundVersion(version, state.requireSchema(version.id()).schema());
-        } else if (request instanceof GetSettings get) {
-            return new FoundSettings(state.settings(get.subject()));
-        } else if (request instanceof ListByPrefix list) {
-            return page(byPrefix(list), list.after());
-        } else if (request instanceof ListOfSubject list) {
-            state.requireSubject(
-                    list.subject(), list.visibility() == Visibility.LIVE ? Visibility.LIVE : Visibility.ALL);
-            return page(
-                    state.versions(list.subject()).values().stream().filter(list.visibility()::shows), list.after());
-        } else if (request instanceof ListOfSchema list) {
-            state.requireSchema(list.id());
-            return page(state.versionsOf(list.id()).filter(list.visibility()::shows), list.after());
-        } else if (request instanceof ListWithEqualSchema list) {
-            return page(
-                    state.versionsWithSchemaLike(list.id()).sorted(Comparator.comparing(Version::key)), list.after());
-        } else if (request instanceof ListConfigured list) {
-            return page(
-                    state.configuredSubjects().stream().map(subject -> new Version(subject, 0, 0, false)),
-                    list.after());
-        } else if (request instanceof ListReferrers list) {
-            VersionKey key = state.requireVersion(list.key(), Visibility.ALL).key();
-            return page(
-                    state.referrers(key).filter(Visibility.LIVE::shows).sorted(Comparator.comparing(Version::key)),
-                    list.after());
-        }
-        throw new IllegalArgumentException(
-                "unknown request=" + request.getClass().getName());
+        return switch (request) {
+            case GetSchema get -> found(state.requireSchema(get.id()));
+            case GetSchemaByGuid get ->
+                found(state.withGuid(get.guid())
+                        .orElseThrow(() -> SchemaError.UNKNOWN_SCHEMA.because(
+                                "There is no schema with the GUID " + get.guid() + ".")));
+            case GetVersion get -> {
+                Version version = state.requireVersion(get.key(), get.visibility());
+                yield new FoundVersion(
+                        version, state.requireSchema(version.id()).schema());
+            }
+            case GetSettings get -> new FoundSettings(state.settings(get.subject()));
+            case ListByPrefix list -> page(byPrefix(list), list.after());
+            case ListOfSubject list -> {
+                state.requireSubject(
+                        list.subject(), list.visibility() == Visibility.LIVE ? Visibility.LIVE : Visibility.ALL);
+                yield page(
+                        state.versions(list.subject()).values().stream().filter(list.visibility()::shows),
+                        list.after());
+            }
+            case ListOfSchema list -> {
+                state.requireSchema(list.id());
+                yield page(state.versionsOf(list.id()).filter(list.visibility()::shows), list.after());
+            }
+            case ListWithEqualSchema list ->
+                page(state.versionsWithSchemaLike(list.id()).sorted(Comparator.comparing(Version::key)), list.after());
+            case ListConfigured list ->
+                page(
+                        state.configuredSubjects().stream().map(subject -> new Version(subject, 0, 0, false)),
+                        list.after());
+            case ListReferrers list -> {
+                VersionKey key =
+                        state.requireVersion(list.key(), Visibility.ALL).key();
+                yield page(
+                        state.referrers(key).filter(Visibility.LIVE::shows).sorted(Comparator.comparing(Version::key)),
+                        list.after());
+            }
+        };
     }
 
     private FoundSchema found(StoredSchema stored) {

@@ -31,8 +31,10 @@ record References(SchemaState state) {
 
     /** The same without reading any text, because a check can need thousands of stored schemas. */
     Analysis.Resolved resolveStored(Schema schema) {
-        return Dependencies.resolve(schema, reference -> state.requireSchema(
-                        target(reference, Visibility.ALL).id())
-                .schema());
+        return Dependencies.resolve(
+                schema,
+                reference -> state.requireSchema(
+                                target(reference, Visibility.ALL).id())
+                        .schema());
     }
 }

@@ -195,30 +195,18 @@ public final class Registry {
     }
 
     private Decision decideOrThrow(SchemaRequest request, Analysis.@Nullable Result analysed) {
-        if (request instanceof SchemaRequest.Read read) {
-            return new Respond(reads.answer(read));
-        } else if (request instanceof LookUp lookUp) {
-            return registrations.lookUp(lookUp, analysed);
-        } else if (request instanceof Check check) {
-            return registrations.check(check, analysed);
-        } else if (request instanceof Register register) {
-            return registrations.register(register, analysed);
-        } else if (request instanceof Import version) {
-            return registrations.importVersion(version, analysed);
-        } else if (request instanceof DeleteSubject delete) {
-            return deletions.deleteSubject(delete);
-        } else if (request instanceof DeleteVersion delete) {
-            return deletions.deleteVersion(delete);
-        } else if (request instanceof SetConfig set) {
-            return settings.setConfig(set);
-        } else if (request instanceof DeleteConfig delete) {
-            return settings.deleteConfig(delete);
-        } else if (request instanceof SetMode set) {
-            return settings.setMode(set);
-        } else if (request instanceof DeleteMode delete) {
-            return settings.deleteMode(delete);
-        }
-        throw new IllegalArgumentException(
-                "unknown request=" + request.getClass().getName());
+        return switch (request) {
+            case SchemaRequest.Read read -> new Respond(reads.answer(read));
+            case LookUp lookUp -> registrations.lookUp(lookUp, analysed);
+            case Check check -> registrations.check(check, analysed);
+            case Register register -> registrations.register(register, analysed);
+            case Import version -> registrations.importVersion(version, analysed);
+            case DeleteSubject delete -> deletions.deleteSubject(delete);
+            case DeleteVersion delete -> deletions.deleteVersion(delete);
+            case SetConfig set -> settings.setConfig(set);
+            case DeleteConfig delete -> settings.deleteConfig(delete);
+            case SetMode set -> settings.setMode(set);
+            case DeleteMode delete -> settings.deleteMode(delete);
+        };
     }
 }

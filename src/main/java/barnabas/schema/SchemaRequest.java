@@ -121,7 +121,8 @@ public sealed interface SchemaRequest extends CoordinatorRequest<SchemaResponse>
      *
      * @param version null for the next one
      */
-    record Import(String subject, Schema schema, int id, @Nullable Integer version) implements WithSchema, Change {}
+    record Import(
+            String subject, Schema schema, int id, @Nullable Integer version) implements WithSchema, Change {}
 
     // These are answered with Deleted.
 
@@ -136,8 +137,11 @@ public sealed interface SchemaRequest extends CoordinatorRequest<SchemaResponse>
      *
      * @param mayAlter whether the user may change what holds for the subject, and not only confirm it (rule R19)
      */
-    record SetConfig(String subject, @Nullable Compatibility level, @Nullable Boolean normalize, boolean mayAlter)
-            implements Change {
+    record SetConfig(
+            String subject,
+            @Nullable Compatibility level,
+            @Nullable Boolean normalize,
+            boolean mayAlter) implements Change {
         /** Whether something else holds for the subject after this request. */
         public boolean alters(EffectiveSettings before) {
             return (level != null && level != before.level()) || (normalize != null && normalize != before.normalize());

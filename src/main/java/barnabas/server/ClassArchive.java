@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The archive of classes that halves the time of a start. It belongs to one build of Java, and on Java 17 to one path.
+ * The archive of classes that halves the time of a start. It belongs to one build of Java, and to one path.
  * So whoever installs a broker should create it there, with {@code bin/archive-classes}. If nobody has, or if Java was
  * updated, the first start creates an archive for the next one.
  */

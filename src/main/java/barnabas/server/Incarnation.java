@@ -162,7 +162,7 @@ final class Incarnation {
         }
         return CoordinatedShutdown.get(system)
                 .getShutdownReason()
-                .filter(reason -> reason == CoordinatedShutdown.clusterJoinUnsuccessfulReason())
+                .filter(CoordinatedShutdown.clusterJoinUnsuccessfulReason()::equals)
                 .map(reason -> "the brokers that it wanted to join did not answer");
     }
 

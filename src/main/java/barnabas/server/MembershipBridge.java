@@ -145,21 +145,26 @@ final class MembershipBridge {
 
     /** Returns the member that has changed. */
     private Optional<Member> track(ClusterDomainEvent event) {
-        if (event instanceof ClusterEvent.UnreachableMember lost) {
-            unreachable.add(lost.member());
-            return Optional.of(lost.member());
-        } else if (event instanceof ClusterEvent.ReachableMember reachable) {
-            unreachable.remove(reachable.member());
-            return Optional.of(reachable.member());
-        } else if (event instanceof ClusterEvent.MemberRemoved removed) {
-            members.remove(removed.member().uniqueAddress());
-            unreachable.remove(removed.member());
-            return Optional.of(removed.member());
-        } else if (event instanceof ClusterEvent.MemberEvent changed) {
-            members.put(changed.member().uniqueAddress(), changed.member());
-            return Optional.of(changed.member());
-        }
-        return Optional.empty();
+        return switch (event) {
+            case ClusterEvent.UnreachableMember lost -> {
+                unreachable.add(lost.member());
+                yield Optional.of(lost.member());
+            }
+            case ClusterEvent.ReachableMember reachable -> {
+                unreachable.remove(reachable.member());
+                yield Optional.of(reachable.member());
+            }
+            case ClusterEvent.MemberRemoved removed -> {
+                members.remove(removed.member().uniqueAddress());
+                unreachable.remove(removed.member());
+                yield Optional.of(removed.member());
+            }
+            case ClusterEvent.MemberEvent changed -> {
+                members.put(changed.member().uniqueAddress(), changed.member());
+                yield Optional.of(changed.member());
+            }
+            default -> Optional.empty();
+        };
     }
 
     private void suspect(Member member, String reason) {
@@ -170,10 +175,11 @@ final class MembershipBridge {
     }
 
     private void fenceLater(Member member) {
-        BrokerRoles.broker(member).filter(broker -> !broker.equals(self)).ifPresent(broker -> BrokerRoles.incarnation(
-                        member)
-                .ifPresent(incarnation ->
-                        context.scheduleOnce(FENCE_AFTER, context.getSelf(), new Fence(broker, incarnation))));
+        BrokerRoles.broker(member)
+                .filter(broker -> !broker.equals(self))
+                .ifPresent(broker -> BrokerRoles.incarnation(member)
+                        .ifPresent(incarnation ->
+                                context.scheduleOnce(FENCE_AFTER, context.getSelf(), new Fence(broker, incarnation))));
     }
 
     private Behavior<Command> onFence(Fence fence) {

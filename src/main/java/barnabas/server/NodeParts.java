@@ -366,9 +366,12 @@ final class NodeParts {
 
     /** Begins to join the Akka cluster. Fails if the management port is not available. */
     CompletionStage<?> join() {
-        return Joining.begin(system, config.isAlone(), storage.peers(), this::clientTls, () -> management
-                .bind()
-                .thenCompose(ManagementServer::loadRoutes));
+        return Joining.begin(
+                system,
+                config.isAlone(),
+                storage.peers(),
+                this::clientTls,
+                () -> management.bind().thenCompose(ManagementServer::loadRoutes));
     }
 
     /** Starts to look for this broker's cluster, see {@link ClusterFormationActor}. */
@@ -404,8 +407,10 @@ final class NodeParts {
                         losses)
                 .thenCompose(gateways -> {
                     runTimeSettings.setListeners(gateways);
-                    return management.bind().thenCompose(server -> bindPortsOfCapabilities()
-                            .thenApply(others -> new BoundListeners(gateways, server, others, config)));
+                    return management
+                            .bind()
+                            .thenCompose(server -> bindPortsOfCapabilities()
+                                    .thenApply(others -> new BoundListeners(gateways, server, others, config)));
                 })
                 .whenComplete((servers, failed) -> readiness.setServing(failed == null));
     }

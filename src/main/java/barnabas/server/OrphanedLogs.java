@@ -35,8 +35,10 @@ final class OrphanedLogs implements BrokerEntity.Leftovers {
         this.directory = directory;
         this.stateLog = stateLog;
         this.blocking = blocking;
-        directory.partitions().forEach(folder -> atStart.computeIfAbsent(folder.topicId(), id -> new ArrayList<>())
-                .add(folder));
+        directory
+                .partitions()
+                .forEach(folder -> atStart.computeIfAbsent(folder.topicId(), id -> new ArrayList<>())
+                        .add(folder));
         stateLog.partitions().forEach(this::markMoved);
     }
 

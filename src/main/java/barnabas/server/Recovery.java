@@ -407,8 +407,9 @@ public final class Recovery implements AutoCloseable {
             // The vote comes first. Even if this is interrupted, the replica votes for no other broker in that epoch.
             Vote vote = new Vote(self.broker(), self.directoryId());
             storage.stateLog()
-                    .update(id.topicIdPartition(), state -> state.withVote(epoch, vote)
-                            .sound(state.bootId()))
+                    .update(
+                            id.topicIdPartition(),
+                            state -> state.withVote(epoch, vote).sound(state.bootId()))
                     .toCompletableFuture()
                     .join();
             if (unpromoted.contains(id)) {

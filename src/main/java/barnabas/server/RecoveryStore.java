@@ -37,7 +37,11 @@ public final class RecoveryStore implements AutoCloseable {
      *     limit
      */
     public record LostHistory(
-            PartitionId partition, int history, long endOffset, @Nullable Instant keptUntil, long keptForBytes) {}
+            PartitionId partition,
+            int history,
+            long endOffset,
+            @Nullable Instant keptUntil,
+            long keptForBytes) {}
 
     private final @Nullable ObjectStore store;
     private final Supplier<String> clusterId;

@@ -47,24 +47,24 @@ record S3Failure(String reason, Kind kind) {
         String region = error.sdkHttpResponse()
                 .firstMatchingHeader("x-amz-bucket-region")
                 .orElse(bucket.region());
-        String advice =
-                switch (code) {
-                    case "InvalidAccessKeyId" -> "the server does not know tiering.s3.access-key";
-                    case "SignatureDoesNotMatch" -> "tiering.s3.secret-key does not belong to the access key";
-                    case "AccessDenied" -> "the credentials lack the permission " + permission
-                            + (permission.equals("s3:PutObject") ? ", or a policy demands tiering.s3.encryption" : "");
-                    case "ExpiredToken", "InvalidToken" -> "tiering.s3.session-token has expired or is wrong";
-                    case "NoSuchBucket" -> "there is no bucket '" + bucket.name()
-                            + "': create it, or correct tiering.store";
-                    case "PermanentRedirect",
-                            "AuthorizationHeaderMalformed",
-                            "IllegalLocationConstraintException",
-                            "InvalidRegion" -> "tiering.s3.region is " + bucket.region() + ", and the bucket is in "
-                            + (region.equals(bucket.region()) ? "another region" : shortened(region));
-                    case "RequestTimeTooSkewed" -> "the clocks of this machine and the server differ";
-                    case "" -> server(bucket) + " does not answer as S3 does: " + CHECK_ENDPOINT;
-                    default -> server(bucket) + " refuses the request";
-                };
+        String advice = switch (code) {
+            case "InvalidAccessKeyId" -> "the server does not know tiering.s3.access-key";
+            case "SignatureDoesNotMatch" -> "tiering.s3.secret-key does not belong to the access key";
+            case "AccessDenied" ->
+                "the credentials lack the permission " + permission
+                        + (permission.equals("s3:PutObject") ? ", or a policy demands tiering.s3.encryption" : "");
+            case "ExpiredToken", "InvalidToken" -> "tiering.s3.session-token has expired or is wrong";
+            case "NoSuchBucket" -> "there is no bucket '" + bucket.name() + "': create it, or correct tiering.store";
+            case "PermanentRedirect",
+                    "AuthorizationHeaderMalformed",
+                    "IllegalLocationConstraintException",
+                    "InvalidRegion" ->
+                "tiering.s3.region is " + bucket.region() + ", and the bucket is in "
+                        + (region.equals(bucket.region()) ? "another region" : shortened(region));
+            case "RequestTimeTooSkewed" -> "the clocks of this machine and the server differ";
+            case "" -> server(bucket) + " does not answer as S3 does: " + CHECK_ENDPOINT;
+            default -> server(bucket) + " refuses the request";
+        };
         return new S3Failure(advice + " (" + answer + ")", Kind.REFUSED);
     }
 

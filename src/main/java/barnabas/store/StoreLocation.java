@@ -54,7 +54,8 @@ public sealed interface StoreLocation {
     }
 
     /** Only temporary keys have a {@code sessionToken}. */
-    record AccessKeys(Secret accessKey, Secret secretKey, @Nullable Secret sessionToken) {}
+    record AccessKeys(
+            Secret accessKey, Secret secretKey, @Nullable Secret sessionToken) {}
 
     /**
      * What each upload asks of the server.

@@ -156,8 +156,12 @@ public final class BarnabasCluster implements AutoCloseable {
             throw new UncheckedIOException(
                     "The broker did not answer the request to create the topic '" + name + "'.", e);
         }
-        awaitAgreement("the leaders of '" + name + "'", List.of(name), metadata -> Optional.of(metadata.leaders())
-                .filter(leaders -> !leaders.isEmpty() && leaders.stream().allMatch(this::hasNoFault)));
+        awaitAgreement(
+                "the leaders of '" + name + "'",
+                List.of(name),
+                metadata -> Optional.of(metadata.leaders())
+                        .filter(leaders ->
+                                !leaders.isEmpty() && leaders.stream().allMatch(this::hasNoFault)));
     }
 
     /**
@@ -285,8 +289,10 @@ public final class BarnabasCluster implements AutoCloseable {
         List<Broker> working = withoutFault();
         if (isMajority(working)) {
             LocalBroker.awaitStarted(processes(working));
-            awaitAgreement("the list of brokers", List.of(), metadata -> Optional.of(true)
-                    .filter(known -> metadata.brokerCount() >= working.size()));
+            awaitAgreement(
+                    "the list of brokers",
+                    List.of(),
+                    metadata -> Optional.of(true).filter(known -> metadata.brokerCount() >= working.size()));
         }
     }
 

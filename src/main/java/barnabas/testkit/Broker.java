@@ -109,15 +109,17 @@ public final class Broker {
     public void isolate() {
         cluster.requireProxies();
         isIsolated = true;
-        cluster.brokers().stream().filter(other -> other.id != id).forEach(other -> cluster.network()
-                .holdBoth(id, other.id, Channel.CLUSTER, Channel.LINK));
+        cluster.brokers().stream()
+                .filter(other -> other.id != id)
+                .forEach(other -> cluster.network().holdBoth(id, other.id, Channel.CLUSTER, Channel.LINK));
     }
 
     /** Connects the broker again with all brokers that are not isolated, and returns at once. */
     public void reconnect() {
         isIsolated = false;
-        cluster.brokers().stream().filter(other -> !other.isIsolated).forEach(other -> cluster.network()
-                .release(id, other.id));
+        cluster.brokers().stream()
+                .filter(other -> !other.isIsolated)
+                .forEach(other -> cluster.network().release(id, other.id));
     }
 
     /** Whether all faults that the test has caused have ended. The broker may still be starting. */

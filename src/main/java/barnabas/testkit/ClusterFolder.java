@@ -19,8 +19,7 @@ final class ClusterFolder implements AutoCloseable {
      * If the JVM has ended, the script first lets the other watchdogs end the brokers, which would create files again.
      * Events are kept with the logs, because they say why elections and rebalances happened.
      */
-    private static final String CLEAN_UP =
-            """
+    private static final String CLEAN_UP = """
             keep=
             while read -r order && [ "$order" = keep-logs ]; do keep=yes; done
             [ "$order" = closed ] || sleep 1

@@ -31,8 +31,10 @@ record MirrorRequests(URI management) {
     void promote(String name, boolean byForce) {
         String path = "/api/mirrors/" + name;
         Supplier<Answer> attempt = () -> post(path + "/promotion", "{\"force\":" + byForce + "}");
-        Answer answer = Waiting.forResult(ANSWER_MAX, () -> Optional.of(attempt.get())
-                        .filter(last -> last.status() != HttpURLConnection.HTTP_CONFLICT))
+        Answer answer = Waiting.forResult(
+                        ANSWER_MAX,
+                        () -> Optional.of(attempt.get())
+                                .filter(last -> last.status() != HttpURLConnection.HTTP_CONFLICT))
                 .orElseGet(attempt);
         if (answer.status() == HttpURLConnection.HTTP_CONFLICT
                 || (answer.status() == HttpURLConnection.HTTP_OK

@@ -59,7 +59,7 @@ final class Histories {
 
     /** Whether the newest history has other records than an older one in the same epoch, with no recovery between. */
     boolean hasCollision(List<RemoteLog> paths) throws IOException {
-        RemoteLog newest = paths.get(paths.size() - 1);
+        RemoteLog newest = paths.getLast();
         for (RemoteSegment segment : segments) {
             for (RemoteSegment own : newest.overlapping(segment)) {
                 boolean isReplaced = own.recoveries() > segment.recoveries() || own.generation() > segment.generation();
@@ -108,6 +108,6 @@ final class Histories {
     }
 
     private static RemoteSegment last(RemoteLog path) {
-        return path.segments().get(path.segments().size() - 1);
+        return path.segments().getLast();
     }
 }

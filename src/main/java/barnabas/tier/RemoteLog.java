@@ -165,7 +165,7 @@ public record RemoteLog(List<RemoteSegment> segments) {
 
     /** The offset after the last segment; 0 if there is none. */
     public long endOffset() {
-        return segments.isEmpty() ? 0 : segments.get(segments.size() - 1).endOffset();
+        return segments.isEmpty() ? 0 : segments.getLast().endOffset();
     }
 
     /** Where the next upload begins (rule U7). */

@@ -28,7 +28,11 @@ public record StoreCatalog(List<Topic> topics, List<ObjectStore.Listed> unknown)
      * @param deleted when it was marked as deleted (rule U19)
      */
     public record Topic(
-            String clusterId, String name, Uuid id, List<StoredPartition> partitions, @Nullable Instant deleted) {}
+            String clusterId,
+            String name,
+            Uuid id,
+            List<StoredPartition> partitions,
+            @Nullable Instant deleted) {}
 
     /** Lists the whole store. Blocks. */
     public static StoreCatalog read(ObjectStore store) throws IOException {

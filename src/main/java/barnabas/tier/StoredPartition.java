@@ -28,7 +28,7 @@ public record StoredPartition(int number, List<StoredHistory> histories, boolean
     }
 
     public StoredHistory newest() {
-        return histories.get(histories.size() - 1);
+        return histories.getLast();
     }
 
     /** The history with this number, or the newest one if the partition has fewer. */

@@ -68,7 +68,7 @@ final class Upload implements ObjectStore.Content {
         Blocks cut = new Blocks(fromOffset, sizes);
         source.forEachVerified(fromOffset, cut::add);
         List<Footer.Block> blocks = cut.finish();
-        long endOffset = blocks.get(blocks.size() - 1).endOffset();
+        long endOffset = blocks.getLast().endOffset();
         List<AbortedTransaction> aborted = log.abortedTransactions(fromOffset, endOffset).stream()
                 .filter(each -> each.firstOffset() < endOffset && each.lastOffset() >= fromOffset)
                 .toList();

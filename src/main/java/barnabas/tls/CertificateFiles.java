@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param caPassword empty if there is none
  */
 public record CertificateFiles(
-        Path certificate, @Nullable Path key, String password, @Nullable Path ca, String caPassword) {
+        Path certificate,
+        @Nullable Path key,
+        String password,
+        @Nullable Path ca,
+        String caPassword) {
 
     /** Changes if the content of a file changes. Times of files say less: Kubernetes replaces a symbolic link. */
     String fingerprint() {

@@ -17,7 +17,6 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
@@ -61,9 +60,7 @@ final class PrivateKeys {
         if (password.isEmpty()) {
             throw file.unusable(Part.PASSWORD, "is encrypted, and its password is missing");
         }
-        // Early builds of Java 17 name the cipher of PBES2 only in its parameters.
-        boolean isGeneric = Set.of("PBES2", "1.2.840.113549.1.5.13").contains(key.getAlgName());
-        String name = isGeneric ? String.valueOf(key.getAlgParameters()) : key.getAlgName();
+        String name = key.getAlgName();
         try {
             Cipher cipher = Cipher.getInstance(name);
             cipher.init(

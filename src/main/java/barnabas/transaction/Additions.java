@@ -43,8 +43,10 @@ final class Additions {
     boolean add(Waiting request, boolean isFirst) {
         if (request.request() instanceof TransactionRequest.AddPartitions add) {
             List<TopicPartition> partitions = new ArrayList<>();
-            add.body().v3AndBelowTopics().forEach(topic -> topic.partitions()
-                    .forEach(partition -> partitions.add(new TopicPartition(topic.name(), partition))));
+            add.body()
+                    .v3AndBelowTopics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(partition -> partitions.add(new TopicPartition(topic.name(), partition))));
             Identity by =
                     new Identity(add.body().v3AndBelowProducerId(), add.body().v3AndBelowProducerEpoch());
             return add(request, by, partitions, TransactionState.V1, isFirst);

@@ -52,13 +52,12 @@ final class Markers {
                 || end.request().coordinatorEpoch() != coordinatorEpoch) {
             return;
         }
-        boolean isDone =
-                switch (result) {
-                        // After the second error, the partition has data of a later transaction. So this one has ended.
-                    case NONE, INVALID_PRODUCER_EPOCH -> true;
-                    case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> nowMs >= metadataTrustedFromMs;
-                    default -> false;
-                };
+        boolean isDone = switch (result) {
+            // After the second error, the partition has data of a later transaction. So this one has ended.
+            case NONE, INVALID_PRODUCER_EPOCH -> true;
+            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> nowMs >= metadataTrustedFromMs;
+            default -> false;
+        };
         if (isDone) {
             id.markers.done(end.partition());
         } else {

@@ -7,4 +7,5 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state null for a tombstone
  */
-public record TransactionRecord(String transactionalId, @Nullable TransactionState state) {}
+public record TransactionRecord(
+        String transactionalId, @Nullable TransactionState state) {}

@@ -104,7 +104,7 @@ final class TransactionalId {
     }
 
     private static @Nullable TransactionState stateAfter(Write write) {
-        return write.records().get(write.records().size() - 1).state();
+        return write.records().getLast().state();
     }
 
     boolean isIdle() {

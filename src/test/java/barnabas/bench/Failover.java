@@ -9,6 +9,7 @@ import barnabas.it.cluster.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
@@ -60,7 +61,7 @@ record Failover() implements Exercise {
         Node controller = cluster.controller();
         return IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> cluster.leader(topic, partition))
-                .filter(leader -> leader != controller)
+                .filter(leader -> !Objects.equals(leader, controller))
                 .findFirst()
                 .orElseThrow();
     }

@@ -81,7 +81,7 @@ final class Many {
     }
 
     /** Things that need a topic with one partition. */
-    private abstract static class OnOneTopic implements Growth.Things {
+    abstract static class OnOneTopic implements Growth.Things {
         String topic;
 
         @Override
@@ -117,7 +117,7 @@ final class Many {
 
         private String newName() {
             names.add("group-" + names.size());
-            return names.get(names.size() - 1);
+            return names.getLast();
         }
 
         @Override

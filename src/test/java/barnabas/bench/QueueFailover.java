@@ -8,6 +8,7 @@ import barnabas.bench.load.Workers;
 import barnabas.it.cluster.Node;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
@@ -78,7 +79,7 @@ enum QueueFailover implements QueueExercise {
     private static String groupCoordinatedByAFollower(Bout bout) throws Exception {
         for (int i = 0; i < NAMES_MAX; i++) {
             String group = bout.newName();
-            if (coordinator(bout, group) != bout.cluster().leader(bout.keptTopic(), 0)) {
+            if (!Objects.equals(coordinator(bout, group), bout.cluster().leader(bout.keptTopic(), 0))) {
                 return group;
             }
         }

@@ -19,8 +19,9 @@ class RowsTest {
 
     @Test
     void everyAimIsAtLeastAsHighAsTheMinimum() {
-        assertThat(Rows.all()).flatExtracting(row -> row.entry().goals()).allMatch(goal -> goal.figure()
-                .reaches(goal.aim(), goal.must()));
+        assertThat(Rows.all())
+                .flatExtracting(row -> row.entry().goals())
+                .allMatch(goal -> goal.figure().reaches(goal.aim(), goal.must()));
     }
 
     @Test

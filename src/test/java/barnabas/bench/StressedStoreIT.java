@@ -91,8 +91,9 @@ class StressedStoreIT {
             await().until(() -> workers.partitions() == 30);
             long began = System.nanoTime();
             try (Consumer<byte[], byte[]> consumer = orders.consumer()) {
-                await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> !consumer.poll(POLL)
-                        .isEmpty());
+                await().pollInSameThread()
+                        .pollInterval(Duration.ofMillis(1))
+                        .until(() -> !consumer.poll(POLL).isEmpty());
                 assertThat(printed("beside slow workers, first record, s", secondsSince(began)))
                         .isLessThanOrEqualTo(3);
             }

@@ -239,9 +239,10 @@ class TieringCostIT {
                 s3.pause();
                 double p99 = p99("the store hangs", cluster, () -> readOld(cluster, turn));
                 s3.resume();
-                await("uploads have caught up").until(() -> !cluster.broker(1)
-                        .get("/api/topics/live/tiering")
-                        .matches("(?s).*\"lagSegments\":[1-9].*"));
+                await("uploads have caught up")
+                        .until(() -> !cluster.broker(1)
+                                .get("/api/topics/live/tiering")
+                                .matches("(?s).*\"lagSegments\":[1-9].*"));
                 return p99;
             };
             assertThat(medianRatio("tier-isolation", 2, hanging, undisturbed)).isLessThanOrEqualTo(1.5);

@@ -22,12 +22,11 @@ record VanishedMachine(String client) implements Exercise {
 
     @Override
     public Outcome turn(Bout bout) throws Exception {
-        Cluster cluster =
-                switch (bout.contender()) {
-                    case BARNABAS -> VanishingMachines.barnabas(true);
-                    case KAFKA, KAFKA_TUNED -> VanishingMachines.kafka();
-                    case RELEASE -> throw new IllegalArgumentException("the release lacks this row's setting");
-                };
+        Cluster cluster = switch (bout.contender()) {
+            case BARNABAS -> VanishingMachines.barnabas(true);
+            case KAFKA, KAFKA_TUNED -> VanishingMachines.kafka();
+            case RELEASE -> throw new IllegalArgumentException("the release lacks this row's setting");
+        };
         try (VanishingMachines machines = new VanishingMachines(cluster, client)) {
             machines.start(bout.scratch());
             long waitMs = machines.vanish(VanishingMachines.OTHER, WAIT_MAX).get(client);

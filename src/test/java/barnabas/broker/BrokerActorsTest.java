@@ -112,15 +112,13 @@ class BrokerActorsTest {
 
     private static ActorTestKit node(int broker) {
         Config node = ConfigFactory.parseResources("application.conf").resolve().getConfig("barnabas");
-        Config own = ConfigFactory.parseString(
-                """
+        Config own = ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.actor.default-dispatcher.thread-pool-executor.fixed-pool-size = 2
                 akka.loglevel = OFF
                 akka.coordinated-shutdown.run-by-actor-system-terminate = off
                 akka.cluster.roles = [broker-%d]
-                """
-                        .formatted(broker));
+                """.formatted(broker));
         return ActorTestKit.create(
                 "barnabas",
                 own.withFallback(node.withOnlyPath("akka"))

@@ -44,8 +44,7 @@ class ShardsTest {
     @BeforeAll
     static void join() {
         Config node = ConfigFactory.parseResources("application.conf").resolve().getConfig("barnabas");
-        Config own = ConfigFactory.parseString(
-                """
+        Config own = ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.actor.default-dispatcher.thread-pool-executor.fixed-pool-size = 2
                 akka.cluster.roles = [broker-1]

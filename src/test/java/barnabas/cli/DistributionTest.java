@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -59,6 +60,14 @@ class DistributionTest {
         Process process = start(Map.of(), "start");
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(output.lines().findFirst()).contains(Long.toString(process.pid()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.8.0_452, 1", "17.0.15, 1", "24, 1", "25.0.3, 0", "26, 0"})
+    void theScriptRefusesAJavaThatIsTooOld(String version, int exitCode) throws Exception {
+        Files.writeString(
+                folder.resolve("java/release"), "JAVA_VERSION=\"" + version + "\"\nJAVA_VERSION_DATE=\"2026-04-21\"\n");
+        assertThat(start(Map.of(), "--version").waitFor()).isEqualTo(exitCode);
     }
 
     @Test

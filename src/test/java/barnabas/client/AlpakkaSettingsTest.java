@@ -60,8 +60,7 @@ class AlpakkaSettingsTest {
 
     @Test
     void aPropertyMayHaveQuotesOrBeAList() {
-        var settings = producer(
-                """
+        var settings = producer("""
                 kafka-clients {
                   "linger.ms" = 7, "batch.size" = 8, "transaction.timeout.ms" = 9
                   bootstrap.servers = ["one:9092", "two:9093"]
@@ -85,8 +84,7 @@ class AlpakkaSettingsTest {
                 .withPollInterval(Duration.ofMillis(5))
                 .withDispatcher("no-such-dispatcher")
                 .withGroupId("billing");
-        var configured = consumer(
-                """
+        var configured = consumer("""
                 wait-for-topics = off, stop-timeout = 0, commit-refresh-interval = 2m, poll-interval = 5ms
                 connection-checker { enable = true, max-retries = 1, check-interval = 200ms, backoff-factor = 1.5 }
                 offset-reset-protection { enable = true, offset-threshold = 10, time-threshold = 1h }""");
@@ -128,10 +126,12 @@ class AlpakkaSettingsTest {
                 .withGroupId("billing");
         assertThat(runs).hasValue(0);
         var twice = settings.enriched().thenCompose(ConsumerSettings::enriched);
-        assertThat(twice).isCompletedWithValueMatching(result -> result.getProperty("client.id")
-                .equals("billing1"));
-        assertThat(settings.enriched()).isCompletedWithValueMatching(result -> result.getProperty("client.id")
-                .equals("billing2"));
+        assertThat(twice)
+                .isCompletedWithValueMatching(
+                        result -> result.getProperty("client.id").equals("billing1"));
+        assertThat(settings.enriched())
+                .isCompletedWithValueMatching(
+                        result -> result.getProperty("client.id").equals("billing2"));
     }
 
     @Test

@@ -215,8 +215,9 @@ class CommitterTest {
                 .runWith(Sink.seq(), system)
                 .toCompletableFuture()
                 .get(10, TimeUnit.SECONDS);
-        assertThat(batches).singleElement().satisfies(batch -> assertThat(batch.batchSize())
-                .isOne());
+        assertThat(batches)
+                .singleElement()
+                .satisfies(batch -> assertThat(batch.batchSize()).isOne());
     }
 
     @Test

@@ -165,8 +165,9 @@ public class PluginsTest {
         var settings = producer("key.serializer = $Noting, value.serializer = $Noting, " + property);
         assertThatThrownBy(settings::openPlugins)
                 .hasMessageContaining(message)
-                .isInstanceOfSatisfying(ClientException.class, refused -> assertThat(refused.advice())
-                        .isEqualTo(ClientException.Advice.GIVE_UP));
+                .isInstanceOfSatisfying(
+                        ClientException.class,
+                        refused -> assertThat(refused.advice()).isEqualTo(ClientException.Advice.GIVE_UP));
         assertThat(calls).filteredOn("close"::equals).hasSize(created);
     }
 

@@ -206,8 +206,9 @@ class SettingsTest {
         assertThat(engine.getSSLParameters().getEndpointIdentificationAlgorithm())
                 .isEqualToIgnoringCase("HTTPS");
         assertThat(secured.sasl())
-                .isInstanceOfSatisfying(Security.Credentials.class, credentials -> assertThat(credentials.username())
-                        .isEqualTo("anna"));
+                .isInstanceOfSatisfying(
+                        Security.Credentials.class,
+                        credentials -> assertThat(credentials.username()).isEqualTo("anna"));
         assertThat(secured.toString()).as("no secret is logged").doesNotContain("pears");
     }
 

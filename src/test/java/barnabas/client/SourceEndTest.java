@@ -84,8 +84,10 @@ class SourceEndTest {
                 })
                 .script(ApiKeys.CONSUMER_GROUP_HEARTBEAT, request -> heartbeat())
                 .script(ApiKeys.OFFSET_COMMIT, request -> {
-                    ((OffsetCommitRequestData) request).topics().forEach(topic -> topic.partitions()
-                            .forEach(partition -> committed.add(partition.committedOffset())));
+                    ((OffsetCommitRequestData) request)
+                            .topics()
+                            .forEach(topic -> topic.partitions()
+                                    .forEach(partition -> committed.add(partition.committedOffset())));
                     return new OffsetCommitResponseData();
                 });
     }

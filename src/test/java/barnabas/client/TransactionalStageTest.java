@@ -161,26 +161,31 @@ class TransactionalStageTest {
     /** The broker responds with this error, but aborts every transaction. */
     private void answer(ApiKeys api, Errors error) {
         switch (api) {
-            case INIT_PRODUCER_ID -> server.script(api, request -> new InitProducerIdResponseData()
-                    .setErrorCode(error.code())
-                    .setProducerId(7));
-            case PRODUCE -> server.script(api, request -> {
-                steps.add("produce");
-                TopicProduceResponse topic = new TopicProduceResponse().setName("orders");
-                topic.partitionResponses()
-                        .add(new PartitionProduceResponse().setIndex(0).setErrorCode(error.code()));
-                ProduceResponseData response = new ProduceResponseData();
-                response.responses().add(topic);
-                return response;
-            });
-            case END_TXN -> server.script(api, request -> {
-                boolean commit = ((EndTxnRequestData) request).committed();
-                steps.add(commit ? "commit" : "abort");
-                return new EndTxnResponseData()
-                        .setErrorCode(commit ? error.code() : Errors.NONE.code())
-                        .setProducerId(7)
-                        .setProducerEpoch((short) 1);
-            });
+            case INIT_PRODUCER_ID ->
+                server.script(
+                        api,
+                        request -> new InitProducerIdResponseData()
+                                .setErrorCode(error.code())
+                                .setProducerId(7));
+            case PRODUCE ->
+                server.script(api, request -> {
+                    steps.add("produce");
+                    TopicProduceResponse topic = new TopicProduceResponse().setName("orders");
+                    topic.partitionResponses()
+                            .add(new PartitionProduceResponse().setIndex(0).setErrorCode(error.code()));
+                    ProduceResponseData response = new ProduceResponseData();
+                    response.responses().add(topic);
+                    return response;
+                });
+            case END_TXN ->
+                server.script(api, request -> {
+                    boolean commit = ((EndTxnRequestData) request).committed();
+                    steps.add(commit ? "commit" : "abort");
+                    return new EndTxnResponseData()
+                            .setErrorCode(commit ? error.code() : Errors.NONE.code())
+                            .setProducerId(7)
+                            .setProducerEpoch((short) 1);
+                });
             case TXN_OFFSET_COMMIT -> origin.answer = error;
             default -> throw new IllegalArgumentException(api.name);
         }

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 class BootstrapPromiseResponderTest {
     private static final ExtendedActorSystem SYSTEM = (ExtendedActorSystem) ActorSystem.create(
             "doors",
-            ConfigFactory.parseString(
-                            """
+            ConfigFactory.parseString("""
                             akka.actor.serialization-bindings {
                               "barnabas.cluster.BootstrapPromiseResponder$Ask" = jackson-cbor
                               "barnabas.cluster.BootstrapPromiseResponder$Answer" = jackson-cbor

@@ -60,8 +60,10 @@ class BootstrapPromiseTest {
     void aFormerMemberThatAsksForTheClusterDoesNotCountAsASeed() {
         answers("a");
         a.onRequest(BootstrapPromise.formerMemberQuery("d"), NO_CLUSTER, 0);
-        assertThat(look(0)).isInstanceOfSatisfying(BootstrapPromise.Wait.class, wait -> assertThat(wait.reason())
-                .startsWith("waits for a majority"));
+        assertThat(look(0))
+                .isInstanceOfSatisfying(
+                        BootstrapPromise.Wait.class,
+                        wait -> assertThat(wait.reason()).startsWith("waits for a majority"));
     }
 
     @Test

@@ -32,8 +32,9 @@ class ClusterFormationTest {
 
     private static void assertWaits(ClusterFormation founding, long nowMs, String reason) {
         assertThat(founding.nextStep(nowMs))
-                .isInstanceOfSatisfying(ClusterFormation.Wait.class, wait -> assertThat(wait.reason())
-                        .contains(reason));
+                .isInstanceOfSatisfying(
+                        ClusterFormation.Wait.class,
+                        wait -> assertThat(wait.reason()).contains(reason));
     }
 
     @Test

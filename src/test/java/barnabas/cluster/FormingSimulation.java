@@ -128,12 +128,15 @@ final class FormingSimulation {
                 promise.seedsOutside(trusted()).forEach(this::identify);
             }
             Set<String> outside = trusted().isEmpty() ? Set.of() : promise.nodesOutside(trusted());
-            ask(BootstrapPromise.membershipQuery(name(id)), outside, OUTSIDE_MAX_MS, replies -> promise.reasonToLeave(
-                            replies.values(), trusted())
-                    .ifPresent(reason -> {
-                        tell("leaves: " + reason);
-                        end(this, world.between(500, 900));
-                    }));
+            ask(
+                    BootstrapPromise.membershipQuery(name(id)),
+                    outside,
+                    OUTSIDE_MAX_MS,
+                    replies -> promise.reasonToLeave(replies.values(), trusted())
+                            .ifPresent(reason -> {
+                                tell("leaves: " + reason);
+                                end(this, world.between(500, 900));
+                            }));
             world.after(LOOK_OUTSIDE_EVERY_MS, () -> run(this::lookOutside));
         }
 

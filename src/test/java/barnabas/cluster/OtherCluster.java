@@ -24,8 +24,7 @@ public final class OtherCluster implements AutoCloseable {
     private final ActorSystem<Void> system = ActorSystem.create(
             Behaviors.empty(),
             "barnabas",
-            ConfigFactory.parseString(
-                            """
+            ConfigFactory.parseString("""
                             akka {
                               actor.provider = cluster, loglevel = WARNING, log-dead-letters = off
                               actor.serializers.jackson-cbor = "barnabas.server.WireNames"

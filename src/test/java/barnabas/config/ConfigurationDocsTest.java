@@ -51,9 +51,10 @@ class ConfigurationDocsTest {
                 .forEach(row -> assertThat(MANUAL.put(row.group(1), row))
                         .as(row.group(1))
                         .isNull());
-        Settings.ofFile().forEach(setting -> assertThat(SETTINGS.put(setting.name(), setting))
-                .as(setting.name())
-                .isNull());
+        Settings.ofFile()
+                .forEach(setting -> assertThat(SETTINGS.put(setting.name(), setting))
+                        .as(setting.name())
+                        .isNull());
         defaults = FILE.resolve().getConfig("barnabas").withoutPath("akka").withoutPath("blocking-dispatcher");
     }
 
@@ -135,8 +136,9 @@ class ConfigurationDocsTest {
         Map<String, Set<String>> inFile = new TreeMap<>();
         SETTINGS.keySet().forEach(name -> inFile.put(name, new TreeSet<>()));
         for (String variable : found(VARIABLE, Files.readString(Path.of("src/main/resources/application.conf")), 0)) {
-            set(variable).forEach(name -> inFile.computeIfAbsent(name, added -> new TreeSet<>())
-                    .add(variable));
+            set(variable)
+                    .forEach(name -> inFile.computeIfAbsent(name, added -> new TreeSet<>())
+                            .add(variable));
         }
         assertThat(inFile).isEqualTo(declared);
     }

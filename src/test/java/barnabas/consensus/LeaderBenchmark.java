@@ -53,7 +53,7 @@ public class LeaderBenchmark {
     public long proposeAndCommit() {
         Output proposed = bench.on(new Input.Propose(counts));
         List<Batch> batches = proposed.persists().get(0).batches();
-        long end = batches.get(batches.size() - 1).nextOffset();
+        long end = batches.getLast().nextOffset();
         feed(bench.on(new Input.Written(0, end)), end);
         feed(bench.on(new Input.Flushed(0, end)), end);
         feed(bench.receive(bench.ack(Bench.TWO, TERM, end)), end);

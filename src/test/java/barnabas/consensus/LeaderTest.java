@@ -367,9 +367,10 @@ class LeaderTest {
         // After the reset, the follower's log is empty, so the follower needs none of those tombstones.
         bench.receive(new Message.AppendReply(THREE, ONE, 2, 0, false, 0, new Position(-1, 0), true, 0, Starts.ZERO));
         bench.receive(bench.ack(THREE, 2, 0));
-        assertThat(bench.last.batchSends()).singleElement().satisfies(feed -> assertThat(
-                        feed.head().previous().endOffset())
-                .isZero());
+        assertThat(bench.last.batchSends())
+                .singleElement()
+                .satisfies(
+                        feed -> assertThat(feed.head().previous().endOffset()).isZero());
         bench.on(new Input.BatchesSent(THREE, 0, 3, 10));
         bench.receive(bench.ack(THREE, 2, 3));
         assertThat(bench.sent(Message.Reset.class)).isEmpty();

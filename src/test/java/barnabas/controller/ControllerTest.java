@@ -561,10 +561,12 @@ class ControllerTest {
 
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
 
-        Awaitility.await("the internal topics are created").atMost(SOON).untilAsserted(() -> assertThat(
-                        cache.get().topics())
-                .hasEntrySatisfying("__consumer_offsets", topic -> assertThat(topic.partitions())
-                        .hasSize(4)));
+        Awaitility.await("the internal topics are created")
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(cache.get().topics())
+                        .hasEntrySatisfying(
+                                "__consumer_offsets",
+                                topic -> assertThat(topic.partitions()).hasSize(4)));
     }
 
     /** Starts a controller, and waits until its broker has registered. */

@@ -118,9 +118,7 @@ class CoordinatorRuntimeTest {
             assertThat(first.increment(letter.repeat(Loading.CHUNK_BYTES)).value())
                     .isEqualTo(1);
         }
-        ActorTestKit oneThread = ActorTestKit.create(
-                ConfigFactory.parseString(
-                        """
+        ActorTestKit oneThread = ActorTestKit.create(ConfigFactory.parseString("""
                 akka.actor.default-dispatcher {
                   executor = thread-pool-executor, thread-pool-executor.fixed-pool-size = 1, throughput = 32
                 }"""));

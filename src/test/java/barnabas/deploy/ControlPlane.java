@@ -20,15 +20,12 @@ record ControlPlane(NetworkHost host, Path folder) {
         Programs.run("openssl", "genrsa", "-out", key.toString(), "2048");
         String token = UUID.randomUUID().toString();
         Path tokens = Files.writeString(folder.resolve("tokens.csv"), token + ",admin,admin,system:masters\n");
-        Files.writeString(
-                folder.resolve("kubeconfig"),
-                """
+        Files.writeString(folder.resolve("kubeconfig"), """
                 current-context: test
                 contexts: [{name: test, context: {cluster: test, user: admin, namespace: %s}}]
                 clusters: [{name: test, cluster: {server: "https://127.0.0.1:6443", certificate-authority: apiserver.crt}}]
                 users: [{name: admin, user: {token: %s}}]
-                """
-                        .formatted(NAMESPACE, token));
+                """.formatted(NAMESPACE, token));
         launch("etcd", "--data-dir=" + folder.resolve("etcd"));
         launch(
                 "kube-apiserver",
@@ -42,8 +39,9 @@ record ControlPlane(NetworkHost host, Path folder) {
                 "--service-account-issuer=test",
                 "--service-account-key-file=" + key,
                 "--service-account-signing-key-file=" + key);
-        await("the API server is ready").ignoreExceptions().until(() -> kubectl("get --raw /readyz")
-                .equals("ok"));
+        await("the API server is ready")
+                .ignoreExceptions()
+                .until(() -> kubectl("get --raw /readyz").equals("ok"));
         launch(
                 "kube-controller-manager",
                 "--kubeconfig=" + folder.resolve("kubeconfig"),

@@ -82,15 +82,13 @@ class DebianPackageIT {
         Path first = Path.of("target/releases/6219a62").toAbsolutePath();
         assertThat(first).as("'mvn -Pfull package' builds it").isDirectory();
         try (var machine = new OverlaidMachine()) {
-            machine.must(
-                    """
+            machine.must("""
                     set -e
                     cp -r "$0" /opt/barnabas
                     useradd --system --user-group --home-dir /var/lib/barnabas --shell /usr/sbin/nologin barnabas
                     install -D -m 0640 -g barnabas /opt/barnabas/conf/node.conf /etc/barnabas/node.conf
                     install -d -o barnabas -g barnabas /var/lib/barnabas
-                    echo '# mine' >>/etc/barnabas/node.conf""",
-                    first.toString());
+                    echo '# mine' >>/etc/barnabas/node.conf""", first.toString());
             String byHand = asTheServiceDoes(
                     machine, Path.of("deploy/systemd/barnabas.service").toAbsolutePath());
 

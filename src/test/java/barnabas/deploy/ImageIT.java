@@ -19,8 +19,7 @@ class ImageIT {
     private static final Pattern OWNED = Pattern.compile("--chown=(\\S+) (.* (\\S+))");
 
     /** Only {@code /tmp} and the data can be written to, and the process has no privileges. */
-    private static final String CONTAINER =
-            """
+    private static final String CONTAINER = """
             mount -t tmpfs tmp /tmp
             mount -t tmpfs -o uid=10001 data /var/lib/barnabas
             mount -o remount,bind,ro /
@@ -34,13 +33,11 @@ class ImageIT {
             var environment = new StringBuilder();
             for (Matcher step = STEP.matcher(file); step.find(); ) {
                 switch (step.group(1)) {
-                    case "ENV" -> environment
-                            .append("export ")
-                            .append(step.group(2))
-                            .append('\n');
+                    case "ENV" ->
+                        environment.append("export ").append(step.group(2)).append('\n');
                     case "COPY" -> copy(machine, step.group(2));
-                    case "RUN" -> assertThat(machine.must(environment + step.group(2)))
-                            .doesNotContain("start more slowly");
+                    case "RUN" ->
+                        assertThat(machine.must(environment + step.group(2))).doesNotContain("start more slowly");
                     default -> {}
                 }
             }

@@ -45,11 +45,12 @@ class KubernetesIT {
             kubernetes.kubectl("create secret generic barnabas-management --from-literal=password=sesame");
             kubernetes.kubectl("apply --validate=strict -k deploy/kubernetes");
             startPods(kubernetes);
-            await("the budget covers all pods").until(() -> kubernetes
-                    .get("poddisruptionbudget barnabas")
-                    .at("status/expectedPods")
-                    .text()
-                    .equals("3"));
+            await("the budget covers all pods")
+                    .until(() -> kubernetes
+                            .get("poddisruptionbudget barnabas")
+                            .at("status/expectedPods")
+                            .text()
+                            .equals("3"));
 
             pods.get(0)
                     .exec("barnabas topic create orders --replication-factor 3; echo loaf | barnabas produce orders");

@@ -92,8 +92,9 @@ class KubernetesTest {
                         .map())
                 .isEqualTo(labels);
         Map<String, String> ports = container.at("ports").list().stream()
-                .collect(Collectors.toMap(port -> port.at("name").text(), port -> port.at("containerPort")
-                        .text()));
+                .collect(Collectors.toMap(
+                        port -> port.at("name").text(),
+                        port -> port.at("containerPort").text()));
         for (String service : List.of("Service/barnabas-headless", "Service/barnabas")) {
             assertThat(object(service).at("spec/selector").map()).isEqualTo(labels);
             for (Yaml port : object(service).at("spec/ports").list()) {
@@ -119,8 +120,9 @@ class KubernetesTest {
         int replicas =
                 (Integer) object("StatefulSet/barnabas").at("spec/replicas").value();
         Map<String, String> ports = container.at("ports").list().stream()
-                .collect(Collectors.toMap(port -> port.at("name").text(), port -> port.at("containerPort")
-                        .text()));
+                .collect(Collectors.toMap(
+                        port -> port.at("name").text(),
+                        port -> port.at("containerPort").text()));
 
         assertThat(config.voters()).hasSize(replicas);
         assertThat(config.seeds()).hasSize(replicas);
@@ -197,7 +199,8 @@ class KubernetesTest {
                 .at("spec/volumeClaimTemplates")
                 .list()
                 .forEach(claim -> mounted.add(claim.at("metadata/name").text()));
-        assertThat(container.at("volumeMounts").list()).allSatisfy(mount -> assertThat(mounted)
-                .contains(mount.at("name").text()));
+        assertThat(container.at("volumeMounts").list())
+                .allSatisfy(
+                        mount -> assertThat(mounted).contains(mount.at("name").text()));
     }
 }

@@ -71,15 +71,13 @@ class LaptopIT {
 
     @Test
     void theLocalClusterKnowsWhichOfItsBrokersRun() throws IOException {
-        assertThat(onLaptop(
-                        """
+        assertThat(onLaptop("""
                         export BARNABAS_LOCAL_CLUSTER=%s PATH=$PATH:%s
                         local-cluster up
                         BARNABAS_MANAGEMENT_PORT=18551 BARNABAS_MANAGEMENT_PASSWORD=unused health
                         local-cluster kill 1; local-cluster down 1; local-cluster pause 2; local-cluster status
                         local-cluster resume 2; local-cluster up; local-cluster clean
-                        """
-                                .formatted(folder.resolve("cluster"), PROJECT.resolve("deploy"))))
+                        """.formatted(folder.resolve("cluster"), PROJECT.resolve("deploy"))))
                 .containsSubsequence("KILL", "broker 1 is not running", "paused", "broker 2 is already running", "TERM")
                 .doesNotContain("not found");
     }

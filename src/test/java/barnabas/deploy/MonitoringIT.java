@@ -54,15 +54,13 @@ class MonitoringIT {
     void everyPanelHasAValidQueryThatSelectsOnlyBrokers(@TempDir Path dir) throws Exception {
         try (BrokerProcess broker = BrokerProcess.create().start()) {
             String address = "127.0.0.1:" + FreePorts.take(1).get(0);
-            Path config = Files.writeString(
-                    dir.resolve("prometheus.yml"),
-                    """
+            Path config =
+                    Files.writeString(dir.resolve("prometheus.yml"), """
                     global: { scrape_interval: 1s }
                     scrape_configs:
                       - { job_name: barnabas, static_configs: [{ targets: ["127.0.0.1:%d"] }] }
                       - { job_name: other, static_configs: [{ targets: ["%s"] }] }
-                    """
-                            .formatted(broker.managementPort(), address));
+                    """.formatted(broker.managementPort(), address));
             Process prometheus = new ProcessBuilder(
                             "prometheus",
                             "--config.file=" + config,
@@ -73,9 +71,14 @@ class MonitoringIT {
                     .redirectOutput(dir.resolve("log").toFile())
                     .start();
             try {
-                Awaitility.await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(promtool(
-                                "query", "instant", "http://" + address, "count(rate(process_cpu_seconds_total[1m]))"))
-                        .contains("=> 2"));
+                Awaitility.await()
+                        .pollInterval(Duration.ofSeconds(1))
+                        .untilAsserted(() -> assertThat(promtool(
+                                        "query",
+                                        "instant",
+                                        "http://" + address,
+                                        "count(rate(process_cpu_seconds_total[1m]))"))
+                                .contains("=> 2"));
                 for (String query : JSON.readTree(
                                 FOLDER.resolve("grafana-dashboard.json").toFile())
                         .findValuesAsText("expr")) {

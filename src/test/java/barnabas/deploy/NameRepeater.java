@@ -18,8 +18,7 @@ import java.util.stream.Stream;
  * each id in its arguments, and prints the state of each actor. The files are in the working folder.
  */
 final class NameRepeater extends AbstractPersistentActor {
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             akka.actor.provider = local
             akka.persistence.journal.plugin = "barnabas.journal"
             akka.persistence.snapshot-store.plugin = "barnabas.snapshot-store"

@@ -21,8 +21,7 @@ final class OverlaidMachine implements AutoCloseable {
     record Ended(int code, String out) {}
 
     /** Runs as the first process, so everything else ends with it. It ends by itself if the test is killed. */
-    private static final String SET_UP =
-            """
+    private static final String SET_UP = """
             set -e
             mount -t tmpfs changes "$0"
             cd "$0"

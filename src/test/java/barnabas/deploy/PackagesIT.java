@@ -105,12 +105,14 @@ class PackagesIT {
         }
         List<String> jars = jarsOfTheDistribution();
         jars.remove("barnabas.jar");
-        assertThat(jars).allSatisfy(jar -> assertThat(named)
-                .as(jar)
-                .filteredOn(pattern -> pattern.matcher(jar).matches())
-                .hasSize(1));
-        assertThat(named).allSatisfy(pattern -> assertThat(jars)
-                .anyMatch(jar -> pattern.matcher(jar).matches()));
+        assertThat(jars)
+                .allSatisfy(jar -> assertThat(named)
+                        .as(jar)
+                        .filteredOn(pattern -> pattern.matcher(jar).matches())
+                        .hasSize(1));
+        assertThat(named)
+                .allSatisfy(pattern ->
+                        assertThat(jars).anyMatch(jar -> pattern.matcher(jar).matches()));
     }
 
     @Test

@@ -91,10 +91,12 @@ final class Pod implements AutoCloseable {
 
     void awaitProbes() {
         for (String probe : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
-            await(probe).ignoreExceptions().pollInterval(Duration.ofMillis(500)).until(() -> host.run(
-                            command(container.at(probe + "/exec/command").list().stream()
+            await(probe)
+                    .ignoreExceptions()
+                    .pollInterval(Duration.ofMillis(500))
+                    .until(() -> host.run(command(container.at(probe + "/exec/command").list().stream()
                                     .map(Yaml::text)))
-                    .isEmpty());
+                            .isEmpty());
         }
     }
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StartTimeIT {
     private static final Path JAVA = Path.of(System.getProperty("java.home"));
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
+    private static final int JAVA_MIN = 25;
     private static final double RATIO_MAX = 1.15;
 
     /** Other processes only ever prolong a start. So the fastest one counts, and this many are tried. */
@@ -41,7 +42,7 @@ class StartTimeIT {
                 Path release = java.resolve("release");
                 if (Files.isExecutable(java.resolve("bin/java")) && Files.isReadable(release)) {
                     Matcher version = VERSION.matcher(Files.readString(release));
-                    if (version.find() && Integer.parseInt(version.group(1)) >= 17) {
+                    if (version.find() && Integer.parseInt(version.group(1)) >= JAVA_MIN) {
                         found.put(Integer.parseInt(version.group(1)), java);
                     }
                 }

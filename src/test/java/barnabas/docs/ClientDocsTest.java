@@ -33,8 +33,9 @@ class ClientDocsTest {
     void theExampleOfTheReadmeIsPartOfACompiledOne() throws Exception {
         List<String> compiled = blocks(COMPILED, Path.of("src/test/java/barnabas/docs/ClientExamples.java"));
 
-        assertThat(blocks(SHOWN, Path.of("README.md"))).singleElement().satisfies(shown -> assertThat(compiled)
-                .anyMatch(example -> example.contains(shown)));
+        assertThat(blocks(SHOWN, Path.of("README.md")))
+                .singleElement()
+                .satisfies(shown -> assertThat(compiled).anyMatch(example -> example.contains(shown)));
     }
 
     @Test

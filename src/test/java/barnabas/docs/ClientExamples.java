@@ -206,9 +206,14 @@ final class ClientExamples {
         // begin
         Consumer.DrainingControl<Done> control = Consumer.committablePartitionedSource(
                         consumerSettings, Subscriptions.topics("orders"))
-                .mapAsyncUnordered(100, pair -> pair.second()
-                        .mapAsync(1, message -> handle(message.record()).thenApply(done -> message.committableOffset()))
-                        .runWith(Committer.sink(committerSettings), system))
+                .mapAsyncUnordered(
+                        100,
+                        pair -> pair.second()
+                                .mapAsync(
+                                        1,
+                                        message ->
+                                                handle(message.record()).thenApply(done -> message.committableOffset()))
+                                .runWith(Committer.sink(committerSettings), system))
                 .toMat(Sink.ignore(), Consumer::createDrainingControl)
                 .run(system);
         // end
@@ -321,9 +326,14 @@ final class ClientExamples {
         // begin
         Consumer.DrainingControl<Done> control = Consumer.committablePartitionedManualOffsetSource(
                         consumerSettings, Subscriptions.topics("orders"), this::readOffsets)
-                .mapAsyncUnordered(100, pair -> pair.second()
-                        .mapAsync(1, message -> handle(message.record()).thenApply(done -> message.committableOffset()))
-                        .runWith(Committer.sink(committerSettings), system))
+                .mapAsyncUnordered(
+                        100,
+                        pair -> pair.second()
+                                .mapAsync(
+                                        1,
+                                        message ->
+                                                handle(message.record()).thenApply(done -> message.committableOffset()))
+                                .runWith(Committer.sink(committerSettings), system))
                 .toMat(Sink.ignore(), Consumer::createDrainingControl)
                 .run(system);
         // end
@@ -349,8 +359,10 @@ final class ClientExamples {
         // begin
         Consumer.DrainingControl<Done> control = Consumer.shareSource(
                         consumerSettings.withGroupId("mailers"), Subscriptions.topics("mails"))
-                .mapAsyncUnordered(8, message -> handle(message.record())
-                        .handle((done, failure) -> failure == null ? message.accept() : message.release()))
+                .mapAsyncUnordered(
+                        8,
+                        message -> handle(message.record())
+                                .handle((done, failure) -> failure == null ? message.accept() : message.release()))
                 .toMat(Sink.ignore(), Consumer::createDrainingControl)
                 .run(system);
         // end

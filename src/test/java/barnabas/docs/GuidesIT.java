@@ -84,8 +84,9 @@ class GuidesIT {
         }
         List<String> printed = List.of(shell.run(script.toString()).split(SEPARATOR + "\n", -1));
 
-        assertThat(printed.subList(0, shown.size())).isNotEmpty().zipSatisfy(shown, (output, end) -> assertThat(output)
-                .endsWith(end));
+        assertThat(printed.subList(0, shown.size()))
+                .isNotEmpty()
+                .zipSatisfy(shown, (output, end) -> assertThat(output).endsWith(end));
     }
 
     private void saveIfProgram(String code) throws IOException {
@@ -107,9 +108,7 @@ class GuidesIT {
 
     @Test
     void whyExplainsWhatHappenedToAPartition() throws Exception {
-        assertThat(
-                        run(
-                                """
+        assertThat(run("""
                         barnabas topic create castle
                         barnabas why castle-0
                         barnabas events --topic castle --format json
@@ -122,9 +121,7 @@ class GuidesIT {
 
     @Test
     void followedEventsArePrinted() throws Exception {
-        assertThat(
-                        run(
-                                """
+        assertThat(run("""
                         told=$(mktemp)
                         barnabas events --follow --kind topic-created >"$told" &
                         n=0

@@ -44,9 +44,10 @@ class LinksTest {
                 named.addAll(found(PAGE_PATH, file));
             }
         }
-        assertThat(named).isNotEmpty().allSatisfy(link -> assertThat(exists(Path.of("README.md"), link))
-                .as(link)
-                .isTrue());
+        assertThat(named)
+                .isNotEmpty()
+                .allSatisfy(link ->
+                        assertThat(exists(Path.of("README.md"), link)).as(link).isTrue());
     }
 
     @Test

@@ -106,13 +106,15 @@ class RestoreIT {
     private void awaitUploads(Cluster cluster) {
         Map<Integer, List<ConsumerRecord<byte[], byte[]>>> written =
                 cluster.clients().readAll(TOPIC);
-        await("the store has all records").untilAsserted(() -> assertThat(StoreCatalog.read(new DirectoryStore(store))
-                        .topics()
-                        .get(0)
-                        .partitions())
-                .hasSize(PARTITIONS)
-                .allMatch(stored -> written.get(stored.number()).stream()
-                        .allMatch(record -> record.offset() < stored.newest().endOffset())));
+        await("the store has all records")
+                .untilAsserted(() -> assertThat(StoreCatalog.read(new DirectoryStore(store))
+                                .topics()
+                                .get(0)
+                                .partitions())
+                        .hasSize(PARTITIONS)
+                        .allMatch(stored -> written.get(stored.number()).stream()
+                                .allMatch(record ->
+                                        record.offset() < stored.newest().endOffset())));
     }
 
     private static List<String> read(Clients clients, String topic) {

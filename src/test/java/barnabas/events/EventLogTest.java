@@ -81,7 +81,7 @@ class EventLogTest {
             }
             List<StoredEvent> kept = log.find(EventFilter.last(100_000)).events();
 
-            assertThat(kept.get(kept.size() - 1).sequence()).isEqualTo(8000);
+            assertThat(kept.getLast().sequence()).isEqualTo(8000);
             assertThat(kept.get(0).sequence()).isGreaterThan(1);
             assertThat(kept).hasSizeGreaterThan(3000);
         }

@@ -107,15 +107,14 @@ class CompatibilityPropertyTest {
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
         for (FieldDescriptor field : type.getFields()) {
             if (field.isRequired() || random.nextInt(4) > 0) {
-                Object value =
-                        switch (field.getJavaType()) {
-                            case INT -> Integer.valueOf(7);
-                            case LONG -> Long.valueOf(7);
-                            case FLOAT -> Float.valueOf(7);
-                            case STRING -> "7";
-                            case BYTE_STRING -> ByteString.copyFromUtf8("7");
-                            default -> randomMessage(field.getMessageType(), random);
-                        };
+                Object value = switch (field.getJavaType()) {
+                    case INT -> Integer.valueOf(7);
+                    case LONG -> Long.valueOf(7);
+                    case FLOAT -> Float.valueOf(7);
+                    case STRING -> "7";
+                    case BYTE_STRING -> ByteString.copyFromUtf8("7");
+                    default -> randomMessage(field.getMessageType(), random);
+                };
                 message.setField(field, field.isRepeated() ? List.of(value) : value);
             }
         }

@@ -35,11 +35,7 @@ class JsonSchemaTest {
 
     /** The wide schema accepts all documents of the narrow one, and more. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             true                                                   | {'type':'string'}
             {'type':'number'}                                      | {'type':'integer'}
             {'type':['null','string']}                             | {'type':'string'}
@@ -71,11 +67,7 @@ class JsonSchemaTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {'unevaluatedProperties':false}                        | {'unevaluatedProperties':false,'properties':{'b':{}}}
             {'$dynamicRef':'#/$defs/a','$defs':{'a':{'const':1}}}  | {'$dynamicRef':'#/$defs/a','$defs':{'a':{}}}
             {'maxLength':5} | {'$schema':'http://json-schema.org/draft-07/schema#','$ref':'#/$defs/s','maxLength':5,'$defs':{'s':{}}}
@@ -157,8 +149,9 @@ class JsonSchemaTest {
             })
     void anInvalidSchemaIsRefused(String text) {
         assertThatThrownBy(() -> analyse(alone(text)))
-                .isInstanceOfSatisfying(SchemaRefusal.class, refusal -> assertThat(refusal.error())
-                        .isEqualTo(SchemaError.INVALID_SCHEMA));
+                .isInstanceOfSatisfying(
+                        SchemaRefusal.class,
+                        refusal -> assertThat(refusal.error()).isEqualTo(SchemaError.INVALID_SCHEMA));
     }
 
     @Test
@@ -188,7 +181,8 @@ class JsonSchemaTest {
     @Timeout(20)
     void aComparisonThatWouldNotEndIsRefused(String text) {
         assertThatThrownBy(() -> whyCannotRead(text, text))
-                .isInstanceOfSatisfying(SchemaRefusal.class, refusal -> assertThat(refusal.error())
-                        .isEqualTo(SchemaError.TOO_LARGE));
+                .isInstanceOfSatisfying(
+                        SchemaRefusal.class,
+                        refusal -> assertThat(refusal.error()).isEqualTo(SchemaError.TOO_LARGE));
     }
 }

@@ -35,8 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rules R11 to R17 for Protobuf. */
 class ProtobufSchemaTest {
-    private static final String EVERYTHING =
-            """
+    private static final String EVERYTHING = """
             syntax = 'proto3';
             package shop; // Comments stay in the text that was sent { [ <
             import 'google/protobuf/timestamp.proto';
@@ -164,11 +163,7 @@ class ProtobufSchemaTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             int32 a = 1; string b = 2;                       | int32 a = 1;                          |
             int64 renamed = 1;                               | int32 a = 1; string b = 2;            |
             E a = 1; enum E { X = 0; }                       | bool a = 1;                           |
@@ -220,11 +215,7 @@ class ProtobufSchemaTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             syntax = 'proto3'; message M { int32 a = 1 }              | line 1, column 45
             syntax = 'proto3'; message M { N a = 1; }                 | is not defined
             syntax = 'proto3'; message M { int32 a = 1; bool b = 1; } | has already been used
@@ -241,17 +232,20 @@ class ProtobufSchemaTest {
             """)
     void anInvalidSchemaIsRefusedWithItsCause(String text, String cause) {
         assertThatThrownBy(() -> register(text))
-                .isInstanceOfSatisfying(SchemaRefusal.class, refusal -> assertThat(refusal.error())
-                        .isEqualTo(SchemaError.INVALID_SCHEMA))
+                .isInstanceOfSatisfying(
+                        SchemaRefusal.class,
+                        refusal -> assertThat(refusal.error()).isEqualTo(SchemaError.INVALID_SCHEMA))
                 .hasMessageContaining(cause);
     }
 
     @Test
     void aSchemaBeyondALimitIsRefusedBeforeALibraryFails() {
-        assertThat(ProtobufTexts.beyondLimits()).allSatisfy((limit, text) -> assertThatThrownBy(() -> register(text))
-                .isInstanceOfSatisfying(SchemaRefusal.class, refusal -> assertThat(refusal.error())
-                        .isEqualTo(SchemaError.TOO_LARGE))
-                .hasMessageContaining(limit));
+        assertThat(ProtobufTexts.beyondLimits())
+                .allSatisfy((limit, text) -> assertThatThrownBy(() -> register(text))
+                        .isInstanceOfSatisfying(
+                                SchemaRefusal.class,
+                                refusal -> assertThat(refusal.error()).isEqualTo(SchemaError.TOO_LARGE))
+                        .hasMessageContaining(limit));
     }
 
     @Test

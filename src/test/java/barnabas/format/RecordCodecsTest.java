@@ -31,10 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecordCodecsTest {
     private final Schemas schemas = new Schemas();
 
-    private final int avro = schemas.add(
-            Schemas.of(
-                    SchemaType.AVRO,
-                    """
+    private final int avro = schemas.add(Schemas.of(SchemaType.AVRO, """
             {'type':'record','name':'Order','fields':[
               {'name':'id','type':'int'},
               {'name':'note','type':['null','string'],'default':null},
@@ -107,11 +104,7 @@ class RecordCodecsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             1 | {}                                      | the field 'id' is missing, and has no default
             1 | {'id':3000000000}                       | the field 'id' has to be of the type int, but is 3000000000
             1 | {'id':1,'colour':1}                     | the field 'colour' is not in the schema
@@ -141,11 +134,7 @@ class RecordCodecsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {'$ref':'file:///etc/passwd'}              | none of its references
             {'$ref':'classpath:application.conf'}      | none of its references
             {'$schema':'http://127.0.0.1:1/meta'}      | 127.0.0.1:1/meta

@@ -54,8 +54,9 @@ class SchemaAnalyserTest {
 
     private static void assertRefused(String text, SchemaError error, String cause) {
         assertThatThrownBy(() -> asNew(text))
-                .isInstanceOfSatisfying(SchemaRefusal.class, refusal -> assertThat(refusal.error())
-                        .isEqualTo(error))
+                .isInstanceOfSatisfying(
+                        SchemaRefusal.class,
+                        refusal -> assertThat(refusal.error()).isEqualTo(error))
                 .hasMessageContaining(cause);
     }
 

@@ -69,8 +69,9 @@ final class SchemaGenerator {
             case "record" -> avroRecord(name, depth + 1);
             case "array" -> "{'type':'array','items':" + avroType(name + "i", depth + 1) + "}";
             case "map" -> "{'type':'map','values':" + avroType(name + "v", depth + 1) + "}";
-            case "enum" -> "{'type':'enum','name':'" + name + "','symbols':"
-                    + pick(name + "e", "['A']", "['B','A']", "['B'],'default':'B'") + "}";
+            case "enum" ->
+                "{'type':'enum','name':'" + name + "','symbols':"
+                        + pick(name + "e", "['A']", "['B','A']", "['B'],'default':'B'") + "}";
             case "fixed" -> "{'type':'fixed','name':'" + name + "','size':" + pick(name + "f", "2", "3") + "}";
             default -> simple;
         };
@@ -130,62 +131,77 @@ final class SchemaGenerator {
                         "other");
         Function<String, String> inner = name -> jsonSchema(place + name, depth + 1);
         return switch (kind) {
-            case "object" -> "{'type':'object','properties':{"
-                    + Stream.of("a", "b")
-                            .filter(name -> often(place + name))
-                            .map(name -> "'" + name + "':" + inner.apply(name))
-                            .collect(Collectors.joining(","))
-                    + "}"
-                    + pick(
-                            place + "r",
-                            "",
-                            "",
-                            ",'required':['a']",
-                            ",'maxProperties':1",
-                            ",'dependencies':{'a':['b']}")
-                    + pick(
-                            place + "p",
-                            "",
-                            ",'additionalProperties':false",
-                            ",'additionalProperties':" + inner.apply("p"),
-                            ",'patternProperties':{'^[bc]':" + inner.apply("p") + "}")
-                    + "}";
-            case "array" -> "{'type':'array','items':" + inner.apply("i")
-                    + pick(place + "m", "", ",'minItems':1", ",'maxItems':1", ",'uniqueItems':true") + "}";
-            case "tuple" -> "{'items':[" + inner.apply("i") + "]"
-                    + pick(place + "t", "", ",'additionalItems':false", ",'additionalItems':" + inner.apply("j")) + "}";
+            case "object" ->
+                "{'type':'object','properties':{"
+                        + Stream.of("a", "b")
+                                .filter(name -> often(place + name))
+                                .map(name -> "'" + name + "':" + inner.apply(name))
+                                .collect(Collectors.joining(","))
+                        + "}"
+                        + pick(
+                                place + "r",
+                                "",
+                                "",
+                                ",'required':['a']",
+                                ",'maxProperties':1",
+                                ",'dependencies':{'a':['b']}")
+                        + pick(
+                                place + "p",
+                                "",
+                                ",'additionalProperties':false",
+                                ",'additionalProperties':" + inner.apply("p"),
+                                ",'patternProperties':{'^[bc]':" + inner.apply("p") + "}")
+                        + "}";
+            case "array" ->
+                "{'type':'array','items':" + inner.apply("i")
+                        + pick(place + "m", "", ",'minItems':1", ",'maxItems':1", ",'uniqueItems':true") + "}";
+            case "tuple" ->
+                "{'items':[" + inner.apply("i") + "]"
+                        + pick(place + "t", "", ",'additionalItems':false", ",'additionalItems':" + inner.apply("j"))
+                        + "}";
             case "anyOf", "allOf" -> "{'" + kind + "':[" + inner.apply("i") + "," + inner.apply("j") + "]}";
             case "not" -> "{'not':" + inner.apply("i") + "}";
-            case "number" -> "{'type':" + pick(place + "n", "'integer'", "'number'", "['number','null']")
-                    + pick(
-                            place + "b",
-                            "",
-                            ",'minimum':1",
-                            ",'exclusiveMinimum':1",
-                            ",'maximum':2",
-                            ",'multipleOf':2",
-                            ",'multipleOf':0.5")
-                    + "}";
-            case "string" -> "{'type':'string'"
-                    + pick(place + "s", "", ",'minLength':1", ",'maxLength':1", ",'pattern':'a'", ",'enum':['a','bb']")
-                    + "}";
-            default -> pick(
-                    place + "o", "{}", "{'type':'null'}", "{'enum':[1,'a',null]}", "{'const':1}", "{'minimum':2}");
+            case "number" ->
+                "{'type':" + pick(place + "n", "'integer'", "'number'", "['number','null']")
+                        + pick(
+                                place + "b",
+                                "",
+                                ",'minimum':1",
+                                ",'exclusiveMinimum':1",
+                                ",'maximum':2",
+                                ",'multipleOf':2",
+                                ",'multipleOf':0.5")
+                        + "}";
+            case "string" ->
+                "{'type':'string'"
+                        + pick(
+                                place + "s",
+                                "",
+                                ",'minLength':1",
+                                ",'maxLength':1",
+                                ",'pattern':'a'",
+                                ",'enum':['a','bb']")
+                        + "}";
+            default ->
+                pick(place + "o", "{}", "{'type':'null'}", "{'enum':[1,'a',null]}", "{'const':1}", "{'minimum':2}");
         };
     }
 
     /** Any small document, of which many fit a generated schema. */
     static String jsonDocument(Random random, int depth) {
         return switch (random.nextInt(depth > 1 ? 1 : 3)) {
-            case 1 -> Stream.generate(() -> jsonDocument(random, depth + 1))
-                    .limit(random.nextInt(3))
-                    .collect(Collectors.joining(",", "[", "]"));
-            case 2 -> Stream.of("a", "b", "c", "d")
-                    .filter(name -> random.nextInt(3) == 0)
-                    .map(name -> "\"" + name + "\":" + jsonDocument(random, depth + 1))
-                    .collect(Collectors.joining(",", "{", "}"));
-            default -> List.of("null", "true", "0", "1", "1.5", "2", "3", "0.25", "\"\"", "\"a\"", "\"bb\"")
-                    .get(random.nextInt(11));
+            case 1 ->
+                Stream.generate(() -> jsonDocument(random, depth + 1))
+                        .limit(random.nextInt(3))
+                        .collect(Collectors.joining(",", "[", "]"));
+            case 2 ->
+                Stream.of("a", "b", "c", "d")
+                        .filter(name -> random.nextInt(3) == 0)
+                        .map(name -> "\"" + name + "\":" + jsonDocument(random, depth + 1))
+                        .collect(Collectors.joining(",", "{", "}"));
+            default ->
+                List.of("null", "true", "0", "1", "1.5", "2", "3", "0.25", "\"\"", "\"a\"", "\"bb\"")
+                        .get(random.nextInt(11));
         };
     }
 }

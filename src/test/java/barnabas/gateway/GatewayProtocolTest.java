@@ -566,8 +566,11 @@ class GatewayProtocolTest {
         }
 
         assertThat(broker.happened())
-                .extracting(Event::kind, Event::topic, Event::partition, event -> event.details()
-                        .get("request"))
+                .extracting(
+                        Event::kind,
+                        Event::topic,
+                        Event::partition,
+                        event -> event.details().get("request"))
                 .containsExactly(
                         tuple(EventKind.REQUEST_REFUSED, "refused", 0, "Fetch"),
                         tuple(EventKind.REQUEST_REFUSED, "refused", 7, "Produce"));

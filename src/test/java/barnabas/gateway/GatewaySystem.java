@@ -11,8 +11,7 @@ import java.util.function.IntSupplier;
 /** An actor system without a cluster, for a gateway and the actors behind it. */
 public final class GatewaySystem implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 10;
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             akka.loglevel = WARNING
             akka.loggers = ["akka.event.slf4j.Slf4jLogger"]
             akka.logging-filter = "akka.event.slf4j.Slf4jLoggingFilter"

@@ -94,8 +94,9 @@ class KafkaClientsTest {
             producer.flush();
             consumer.assign(all);
             assertThat(read(consumer, 250)).hasSize(250);
-            assertThat(all).allSatisfy(partition -> assertThat(consumer.position(partition))
-                    .isEqualTo(50));
+            assertThat(all)
+                    .allSatisfy(partition ->
+                            assertThat(consumer.position(partition)).isEqualTo(50));
         }
     }
 

@@ -23,8 +23,9 @@ class ClassicGroupTest {
 
         assertThat(join.joined().generationId()).isEqualTo(1);
         assertThat(join.joined().leader()).isEqualTo(id);
-        assertThat(join.joined().members()).singleElement().matches(member -> member.memberId()
-                .equals(id));
+        assertThat(join.joined().members())
+                .singleElement()
+                .matches(member -> member.memberId().equals(id));
     }
 
     @Test

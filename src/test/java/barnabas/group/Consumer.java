@@ -94,9 +94,10 @@ final class Consumer {
                 .setMemberId(id)
                 .setMemberEpoch(epoch)
                 .setInstanceId(instanceId)
-                .setTopicPartitions(TopicIdPartition.byTopic(owned, (topic, partitions) -> new TopicPartitions()
-                        .setTopicId(topic)
-                        .setPartitions(partitions)));
+                .setTopicPartitions(TopicIdPartition.byTopic(
+                        owned,
+                        (topic, partitions) ->
+                                new TopicPartitions().setTopicId(topic).setPartitions(partitions)));
     }
 
     Errors tell(ConsumerGroupHeartbeatRequestData request) {
@@ -124,8 +125,10 @@ final class Consumer {
             heartbeatIntervalMs = answer.heartbeatIntervalMs();
             if (answer.assignment() != null) {
                 Set<TopicIdPartition> told = new HashSet<>();
-                answer.assignment().topicPartitions().forEach(topic -> topic.partitions()
-                        .forEach(number -> told.add(new TopicIdPartition(topic.topicId(), number))));
+                answer.assignment()
+                        .topicPartitions()
+                        .forEach(topic -> topic.partitions()
+                                .forEach(number -> told.add(new TopicIdPartition(topic.topicId(), number))));
                 assigned = told;
             }
             if (!stubborn) {

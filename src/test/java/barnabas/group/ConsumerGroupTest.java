@@ -50,7 +50,7 @@ class ConsumerGroupTest {
 
     private String cause() {
         List<Rebalance> all = group.view().rebalances();
-        return all.get(all.size() - 1).cause();
+        return all.getLast().cause();
     }
 
     @Test

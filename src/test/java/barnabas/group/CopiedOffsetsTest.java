@@ -28,9 +28,10 @@ class CopiedOffsetsTest {
 
     @Test
     void aGroupFollowsItsSourceUntilItHasMoved() {
-        LongStream.rangeClosed(1, SEEDS).forEach(seed -> assertThatCode(() -> CopiedOffsetsSimulation.play(seed))
-                .as("seed=" + seed)
-                .doesNotThrowAnyException());
+        LongStream.rangeClosed(1, SEEDS)
+                .forEach(seed -> assertThatCode(() -> CopiedOffsetsSimulation.play(seed))
+                        .as("seed=" + seed)
+                        .doesNotThrowAnyException());
     }
 
     @Test

@@ -26,7 +26,10 @@ final class GroupLog {
      * @param commit whether a marker commits the transaction
      */
     private record Entry(
-            long offset, @Nullable TransactionalProducer producer, @Nullable GroupRecord record, boolean commit) {
+            long offset,
+            @Nullable TransactionalProducer producer,
+            @Nullable GroupRecord record,
+            boolean commit) {
         boolean isMarkerOf(@Nullable TransactionalProducer other) {
             return record == null && producer != null && other != null && producer.id() == other.id();
         }
@@ -66,7 +69,7 @@ final class GroupLog {
 
     /** The offset after the last record. */
     long nextOffset() {
-        return entries.isEmpty() ? 0 : entries.get(entries.size() - 1).offset() + 1;
+        return entries.isEmpty() ? 0 : entries.getLast().offset() + 1;
     }
 
     GroupLog copy() {
@@ -164,15 +167,15 @@ final class GroupLog {
 
     private static ConsumerGroupRecord tombstoneOf(ConsumerGroupRecord record) {
         String group = record.group();
-        if (record instanceof ConsumerGroupRecord.MemberSubscribed subscribed) {
-            return new Forgotten(group, Kind.MEMBER, subscribed.member().id());
-        } else if (record instanceof ConsumerGroupRecord.MemberTargeted targeted) {
-            return new Forgotten(group, Kind.TARGET, targeted.memberId());
-        } else if (record instanceof ConsumerGroupRecord.MemberReconciled reconciled) {
-            return new Forgotten(group, Kind.CURRENT, reconciled.memberId());
-        } else if (record instanceof ConsumerGroupRecord.AssignmentComputed) {
-            return new Forgotten(group, Kind.ASSIGNMENT, "");
-        }
-        return record instanceof ConsumerGroupRecord.EpochBumped ? new Forgotten(group, Kind.GROUP, "") : record;
+        return switch (record) {
+            case ConsumerGroupRecord.MemberSubscribed subscribed ->
+                new Forgotten(group, Kind.MEMBER, subscribed.member().id());
+            case ConsumerGroupRecord.MemberTargeted targeted -> new Forgotten(group, Kind.TARGET, targeted.memberId());
+            case ConsumerGroupRecord.MemberReconciled reconciled ->
+                new Forgotten(group, Kind.CURRENT, reconciled.memberId());
+            case ConsumerGroupRecord.AssignmentComputed _ -> new Forgotten(group, Kind.ASSIGNMENT, "");
+            default ->
+                record instanceof ConsumerGroupRecord.EpochBumped ? new Forgotten(group, Kind.GROUP, "") : record;
+        };
     }
 }

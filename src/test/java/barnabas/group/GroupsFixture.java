@@ -126,7 +126,8 @@ final class GroupsFixture {
      *
      * @param write null for the end of a transaction
      */
-    private record Held(long offset, long producerId, @Nullable Write write, boolean commit) {}
+    private record Held(
+            long offset, long producerId, @Nullable Write write, boolean commit) {}
 
     private final Map<Long, Object> answers = new HashMap<>();
     /** The share partitions that leaders were told to drop. */

@@ -64,7 +64,7 @@ class AdminCallsIT {
     private static final BrokerProcess broker = BrokerProcess.create();
 
     /** A call that a console makes. */
-    private interface Call extends Function<Admin, KafkaFuture<?>> {}
+    interface Call extends Function<Admin, KafkaFuture<?>> {}
 
     @BeforeAll
     static void createTopicAndGroup() throws Exception {
@@ -86,30 +86,42 @@ class AdminCallsIT {
     static Stream<Arguments> answered() {
         ConfigResource node = new ConfigResource(ConfigResource.Type.BROKER, "1");
         return Stream.of(
-                call("describeCluster", admin -> admin.describeCluster(
-                                new DescribeClusterOptions().includeAuthorizedOperations(true))
-                        .authorizedOperations()),
+                call(
+                        "describeCluster",
+                        admin -> admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
+                                .authorizedOperations()),
                 call("describeFeatures", admin -> admin.describeFeatures().featureMetadata()),
-                call("describeConfigs", admin -> admin.describeConfigs(
-                                List.of(node), new DescribeConfigsOptions().includeDocumentation(true))
-                        .all()),
+                call(
+                        "describeConfigs",
+                        admin -> admin.describeConfigs(
+                                        List.of(node), new DescribeConfigsOptions().includeDocumentation(true))
+                                .all()),
                 call("listTopics", admin -> admin.listTopics().names()),
-                call("describeTopics", admin -> admin.describeTopics(List.of("asked"))
-                        .allTopicNames()),
-                call("listOffsets", admin -> admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest()))
-                        .all()),
+                call(
+                        "describeTopics",
+                        admin -> admin.describeTopics(List.of("asked")).allTopicNames()),
+                call(
+                        "listOffsets",
+                        admin -> admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest()))
+                                .all()),
                 call("listGroups", admin -> admin.listGroups().all()),
-                call("describeConsumerGroups", admin -> admin.describeConsumerGroups(List.of("asking"))
-                        .all()),
-                call("listConsumerGroupOffsets", admin -> admin.listConsumerGroupOffsets(
-                                Map.of("asking", new ListConsumerGroupOffsetsSpec()))
-                        .all()),
-                call("listPartitionReassignments", admin -> admin.listPartitionReassignments()
-                        .reassignments()),
-                call("describeClientQuotas", admin -> admin.describeClientQuotas(ClientQuotaFilter.all())
-                        .entities()),
-                call("describeLogDirs", admin -> admin.describeLogDirs(List.of(1))
-                        .allDescriptions()));
+                call(
+                        "describeConsumerGroups",
+                        admin -> admin.describeConsumerGroups(List.of("asking")).all()),
+                call(
+                        "listConsumerGroupOffsets",
+                        admin -> admin.listConsumerGroupOffsets(Map.of("asking", new ListConsumerGroupOffsetsSpec()))
+                                .all()),
+                call(
+                        "listPartitionReassignments",
+                        admin -> admin.listPartitionReassignments().reassignments()),
+                call(
+                        "describeClientQuotas",
+                        admin -> admin.describeClientQuotas(ClientQuotaFilter.all())
+                                .entities()),
+                call(
+                        "describeLogDirs",
+                        admin -> admin.describeLogDirs(List.of(1)).allDescriptions()));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -239,11 +251,15 @@ class AdminCallsIT {
     @Test
     void aCoordinatorThatIsFoundHasKafkasMessage() {
         try (RawClient client = new RawClient(broker.kafkaPort())) {
-            Awaitility.await().untilAsserted(() -> assertThat(
-                            client.send(ApiKeys.FIND_COORDINATOR, 3, 1, new FindCoordinatorRequestData().setKey("any"))
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(client.send(
+                                            ApiKeys.FIND_COORDINATOR,
+                                            3,
+                                            1,
+                                            new FindCoordinatorRequestData().setKey("any"))
                                     .receive(3, 1, new FindCoordinatorResponseData())
                                     .errorMessage())
-                    .isEqualTo(Errors.NONE.message()));
+                            .isEqualTo(Errors.NONE.message()));
         }
     }
 }

@@ -167,8 +167,9 @@ public final class BrokerProcess extends LocalBroker
 
     /** Waits for these texts in the log. A broker writes its log in a thread of its own, a moment after the event. */
     public void awaitLog(String... texts) {
-        Awaitility.await().atMost(WAIT_MAX).untilAsserted(() -> assertThat(log())
-                .contains(texts));
+        Awaitility.await()
+                .atMost(WAIT_MAX)
+                .untilAsserted(() -> assertThat(log()).contains(texts));
     }
 
     @Override

@@ -577,8 +577,10 @@ public abstract class ClientContract {
         var records = got(Consumer.plainSource(
                         consumer(), Subscriptions.assignment(ends.keySet()).until(ends))
                 .runWith(Sink.seq(), system));
-        assertThat(records).hasSize(60).allSatisfy(record -> assertThat(record.offset())
-                .isLessThan(ends.get(partition("bounded", record.partition()))));
+        assertThat(records)
+                .hasSize(60)
+                .allSatisfy(record ->
+                        assertThat(record.offset()).isLessThan(ends.get(partition("bounded", record.partition()))));
         got(client.close());
     }
 

@@ -212,8 +212,9 @@ public abstract class ClientGroupContract extends ClientContract {
         got(control.streamCompletion());
         MetadataClient client = MetadataClient.create(settings, Duration.ofSeconds(10), system);
         assertThat(got(client.getCommittedOffsets(Set.of(partition("both-places", 0)))))
-                .hasEntrySatisfying(partition("both-places", 0), next -> assertThat(next.offset())
-                        .isEqualTo(50));
+                .hasEntrySatisfying(
+                        partition("both-places", 0),
+                        next -> assertThat(next.offset()).isEqualTo(50));
         got(client.close());
         got(control.shutdown());
     }

@@ -164,8 +164,9 @@ class ClientsIT {
             assertThat(got(deleted.lowWatermarks().get(first)).lowWatermark()).isEqualTo(20);
 
             var cluster = admin.describeCluster();
-            assertThat(got(cluster.nodes())).singleElement().satisfies(node -> assertThat(node.port())
-                    .isEqualTo(broker.kafkaPort()));
+            assertThat(got(cluster.nodes()))
+                    .singleElement()
+                    .satisfies(node -> assertThat(node.port()).isEqualTo(broker.kafkaPort()));
             assertThat(got(cluster.clusterId())).isNotEmpty();
             var directory = got(admin.describeLogDirs(List.of(1)).allDescriptions())
                     .get(1)
@@ -225,9 +226,10 @@ class ClientsIT {
                             .get("max.message.bytes")
                             .source())
                     .isNotEqualTo(ConfigSource.DYNAMIC_TOPIC_CONFIG);
-            await("the files of the deleted topic are gone").untilAsserted(() -> assertThat(
-                            broker.dataDir().resolve("partitions").resolve("again-0." + old))
-                    .doesNotExist());
+            await("the files of the deleted topic are gone")
+                    .untilAsserted(() -> assertThat(
+                                    broker.dataDir().resolve("partitions").resolve("again-0." + old))
+                            .doesNotExist());
         }
     }
 

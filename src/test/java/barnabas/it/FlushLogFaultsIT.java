@@ -234,8 +234,9 @@ class FlushLogFaultsIT {
         awaitBusy(load);
         machine.failFlushesAndDropPages(firstSegment(), errno);
         awaitProgress(load);
-        fillUntil("the late flush fails", () -> !flushLog.events("replica-offline")
-                .isEmpty());
+        fillUntil(
+                "the late flush fails",
+                () -> !flushLog.events("replica-offline").isEmpty());
     }
 
     /** Sends records that are just small enough for the flush log (rule B3). */

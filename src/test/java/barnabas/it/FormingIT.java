@@ -124,8 +124,9 @@ class FormingIT {
         List<BrokerProcess> three = three();
         BrokerProcess lonely = three.get(0);
         lonely.launch();
-        await("its management port responds").atMost(TIMEOUT).until(() -> !members(lonely)
-                .isEmpty());
+        await("its management port responds")
+                .atMost(TIMEOUT)
+                .until(() -> !members(lonely).isEmpty());
         lonely.terminate();
         BrokerProcess.Ended ended = lonely.awaitEnd();
         assertThat(ended.exitCode()).as(ended.err()).isZero();

@@ -121,19 +121,25 @@ class GroupToolsIT {
             assertThat(tool(GROUPS, "--list", "--state", "empty")).doesNotContain(group);
 
             List<List<String>> offsets = rows(groups("--describe", group, "--offsets", "--verbose"), group);
-            assertThat(offsets).hasSize(PARTITIONS).allSatisfy(row -> assertThat(row)
-                    .contains(group, Integer.toString(RECORDS), "0", "/127.0.0.1", "reader"));
+            assertThat(offsets)
+                    .hasSize(PARTITIONS)
+                    .allSatisfy(row ->
+                            assertThat(row).contains(group, Integer.toString(RECORDS), "0", "/127.0.0.1", "reader"));
             assertThat(groups("--describe", group)).contains("CURRENT-OFFSET", "LOG-END-OFFSET", "LAG");
 
             List<List<String>> members = rows(groups("--describe", group, "--members", "--verbose"), group);
-            assertThat(members).singleElement().satisfies(row -> assertThat(row)
-                    .contains("/127.0.0.1", "reader", Integer.toString(PARTITIONS))
-                    .anyMatch(column -> column.startsWith(group)));
+            assertThat(members)
+                    .singleElement()
+                    .satisfies(row -> assertThat(row)
+                            .contains("/127.0.0.1", "reader", Integer.toString(PARTITIONS))
+                            .anyMatch(column -> column.startsWith(group)));
 
             String state = groups("--describe", group, "--state", "--verbose");
             assertThat(state).contains("COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "#MEMBERS");
-            assertThat(rows(state, group)).singleElement().satisfies(row -> assertThat(row)
-                    .contains("Stable", "1", protocol.equals("classic") ? "range" : "uniform"));
+            assertThat(rows(state, group))
+                    .singleElement()
+                    .satisfies(row ->
+                            assertThat(row).contains("Stable", "1", protocol.equals("classic") ? "range" : "uniform"));
             assertThat(rows(tool(GROUPS, "--describe", "--all-groups", "--state"), group))
                     .hasSize(1);
 

@@ -73,9 +73,10 @@ class HangingTransactionIT {
                     .as("the offset of the transaction is decided")
                     .isNull();
         }
-        await("the events are written").untilAsserted(() -> assertThat(broker.get("/api/events"))
-                .contains("transaction-hanging")
-                .contains("transaction-repaired"));
+        await("the events are written")
+                .untilAsserted(() -> assertThat(broker.get("/api/events"))
+                        .contains("transaction-hanging")
+                        .contains("transaction-repaired"));
         commitPrepared();
     }
 

@@ -110,8 +110,9 @@ class IntrudersIT {
     }
 
     private static void awaitFailedLogin(String reason) {
-        await("the event of a failed login").untilAsserted(() -> assertThat(get("/api/events?kind=login-failed"))
-                .contains(reason));
+        await("the event of a failed login")
+                .untilAsserted(
+                        () -> assertThat(get("/api/events?kind=login-failed")).contains(reason));
     }
 
     @Test

@@ -263,7 +263,7 @@ class KnownFaultsIT {
         }
     }
 
-    private enum Sender {
+    enum Sender {
         UNAUTHENTICATED,
         /** Its permissions are checked before the rest. */
         WITHOUT_PERMISSIONS,

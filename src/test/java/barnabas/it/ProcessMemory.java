@@ -16,7 +16,7 @@ public record ProcessMemory(long heap, long resident) {
     /** Collects the garbage of the process first. */
     public static ProcessMemory of(long pid) throws IOException, InterruptedException {
         List<String> objects = Child.jcmd(pid, "GC.class_histogram");
-        String total = objects.get(objects.size() - 1); // Total, the number of objects, their bytes
+        String total = objects.getLast(); // Total, the number of objects, their bytes
         return new ProcessMemory(
                 Long.parseLong(total.trim().split("\\s+")[2]),
                 ProcessUse.of(pid).residentKb() * 1024);

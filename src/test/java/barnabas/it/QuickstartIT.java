@@ -68,7 +68,7 @@ class QuickstartIT {
                 }
             }
             assertThat(said).last().asString().startsWith("The brokers run at ");
-            String bootstrap = said.get(said.size() - 1).replaceFirst("The brokers run at ([^ ]+)\\. Try.*", "$1");
+            String bootstrap = said.getLast().replaceFirst("The brokers run at ([^ ]+)\\. Try.*", "$1");
             bytesGoThroughCommandsUnchanged(bootstrap);
             benchmarksReportTheirResults(bootstrap);
             quickstart.destroy();

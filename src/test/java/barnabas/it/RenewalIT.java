@@ -117,8 +117,9 @@ class RenewalIT {
             for (int id : some) {
                 install(id);
             }
-            await("brokers " + some + " use change " + change).until(() -> some.stream()
-                    .allMatch(id -> brokers.get(id - 1).log().split(CHANGED, -1).length - 1 == change));
+            await("brokers " + some + " use change " + change)
+                    .until(() -> some.stream()
+                            .allMatch(id -> brokers.get(id - 1).log().split(CHANGED, -1).length - 1 == change));
         }
         long before = connected.get();
         await("clients connect to each broker").until(() -> connected.get() > before + 3);

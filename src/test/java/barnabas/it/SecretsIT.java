@@ -60,8 +60,7 @@ class SecretsIT {
     private static final String MISTYPED = "secret-mistyped";
     private static final String CONFIG = "secret-in-a-config";
 
-    private static final String LOG_EVERYTHING =
-            """
+    private static final String LOG_EVERYTHING = """
             <configuration>
               <appender name="all" class="ch.qos.logback.core.ConsoleAppender">
                 <target>System.err</target>

@@ -192,7 +192,8 @@ public abstract class ShareSourceContract {
         List<ShareMessage<String, String>> messages = got(jobs.source()
                 .take(4)
                 .mapAsync(
-                        1, message -> (message.record().value().equals("reject") ? message.reject() : message.release())
+                        1,
+                        message -> (message.record().value().equals("reject") ? message.reject() : message.release())
                                 .thenApply(done -> message))
                 .runWith(Sink.seq(), system));
 

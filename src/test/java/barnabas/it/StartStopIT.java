@@ -109,8 +109,9 @@ class StartStopIT {
                 BrokerProcess.Ended ended = broker.startInVain();
                 assertThat(ended.exitCode()).as(ended.err()).isEqualTo(2);
                 assertThat(ended.out()).isEmpty();
-                assertThat(ended.err().strip().lines()).anySatisfy(line -> assertThat(line)
-                        .contains("barnabas: data-dir=" + owner.dataDir(), "another cluster", strange));
+                assertThat(ended.err().strip().lines())
+                        .anySatisfy(line -> assertThat(line)
+                                .contains("barnabas: data-dir=" + owner.dataDir(), "another cluster", strange));
                 assertThat(batches(owner.dataDir())).isEqualTo(before).isNotEmpty();
             }
         }

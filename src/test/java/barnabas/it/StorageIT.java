@@ -88,8 +88,9 @@ class StorageIT {
     void retentionBySizeDeletesWholeSegments() throws Exception {
         clients.createTopic("small", 1, Map.of("segment.bytes", "1048576", "retention.bytes", "2500000"));
         send(clients, "small", 60, 100_000);
-        await("old segments are deleted").untilAsserted(() -> assertThat(bytes(broker.segments("small", 0)))
-                .isLessThan(2_500_000 + 1_048_576));
+        await("old segments are deleted")
+                .untilAsserted(
+                        () -> assertThat(bytes(broker.segments("small", 0))).isLessThan(2_500_000 + 1_048_576));
         long start = clients.readAll("small").get(0).get(0).offset();
         assertThat(start).isPositive();
         assertThat(broker.segments("small", 0).firstKey()).isEqualTo(segment(start));
@@ -267,10 +268,11 @@ class StorageIT {
                         .isEqualTo(damaged.segments("frozen", 0).get(segment(0)));
                 send(to, "other", 1, 10);
                 assertThat(ran("chattr", "-i", segment)).isTrue();
-                await("writes resume").ignoreExceptions().until(() -> producer.send(
-                                new ProducerRecord<>("frozen", 0, null, new byte[10]))
-                        .get(20, TimeUnit.SECONDS)
-                        .hasOffset());
+                await("writes resume")
+                        .ignoreExceptions()
+                        .until(() -> producer.send(new ProducerRecord<>("frozen", 0, null, new byte[10]))
+                                .get(20, TimeUnit.SECONDS)
+                                .hasOffset());
             } finally {
                 ran("chattr", "-i", segment);
             }
@@ -352,10 +354,12 @@ class StorageIT {
                     .containsEntry(partition, start);
         }
         var records = clients.readAll(partition.topic()).get(partition.partition());
-        assertThat(records).first().satisfies(record -> assertThat(record.offset())
-                .isEqualTo(start));
-        assertThat(records).last().satisfies(record -> assertThat(record.offset())
-                .isEqualTo(19));
+        assertThat(records)
+                .first()
+                .satisfies(record -> assertThat(record.offset()).isEqualTo(start));
+        assertThat(records)
+                .last()
+                .satisfies(record -> assertThat(record.offset()).isEqualTo(19));
     }
 
     private static void fillUpAndMakeRoom(BrokerProcess full, Path data) throws Exception {
@@ -376,10 +380,11 @@ class StorageIT {
             int readable = clients.readAll("filled").get(0).size();
             assertThat(readable).isBetween(20, 22);
             Files.delete(ballast);
-            await("writes resume").ignoreExceptions().until(() -> producer.send(
-                            new ProducerRecord<>("filled", 0, null, new byte[100_000]))
-                    .get(20, TimeUnit.SECONDS)
-                    .hasOffset());
+            await("writes resume")
+                    .ignoreExceptions()
+                    .until(() -> producer.send(new ProducerRecord<>("filled", 0, null, new byte[100_000]))
+                            .get(20, TimeUnit.SECONDS)
+                            .hasOffset());
             assertThat(clients.readAll("filled").get(0)).hasSizeGreaterThan(readable);
         }
         assertThat(full.isAlive()).isTrue();

@@ -70,8 +70,7 @@ final class JournalDriver implements AutoCloseable {
     }
 
     static Config config(Path dir, String flush) {
-        return ConfigFactory.parseString(
-                """
+        return ConfigFactory.parseString("""
                 barnabas.journal { dir = "%s", flush = %s, segment-bytes = 64 KiB }
                 barnabas.snapshot-store.dir = "%s"
                 akka.persistence.journal.plugin = "barnabas.journal"
@@ -80,8 +79,7 @@ final class JournalDriver implements AutoCloseable {
                 akka.stdout-loglevel = ERROR
                 akka.actor.allow-java-serialization = off
                 akka.actor.testkit.typed.single-expect-default = 20s
-                """
-                        .formatted(dir, flush, dir.resolve("snapshots")));
+                """.formatted(dir, flush, dir.resolve("snapshots")));
     }
 
     PersistentRepr event(String persistenceId, long sequenceNr, Object payload) {
@@ -128,15 +126,19 @@ final class JournalDriver implements AutoCloseable {
 
     static void expectWritten(List<Object> answers, long events) {
         assertThat(answers.get(0)).isSameAs(WriteMessagesSuccessful$.MODULE$);
-        assertThat(answers.subList(1, answers.size())).hasSize((int) events).allSatisfy(answer -> assertThat(answer)
-                .isInstanceOfSatisfying(WriteMessageSuccess.class, success -> assertThat(success.actorInstanceId())
-                        .isEqualTo(INSTANCE)));
+        assertThat(answers.subList(1, answers.size()))
+                .hasSize((int) events)
+                .allSatisfy(answer -> assertThat(answer)
+                        .isInstanceOfSatisfying(
+                                WriteMessageSuccess.class,
+                                success -> assertThat(success.actorInstanceId()).isEqualTo(INSTANCE)));
     }
 
     static void expectRejected(Object answer, long sequenceNr) {
-        assertThat(answer).isInstanceOfSatisfying(WriteMessageRejected.class, rejected -> assertThat(
-                        rejected.message().sequenceNr())
-                .isEqualTo(sequenceNr));
+        assertThat(answer)
+                .isInstanceOfSatisfying(
+                        WriteMessageRejected.class,
+                        rejected -> assertThat(rejected.message().sequenceNr()).isEqualTo(sequenceNr));
     }
 
     /** Expects that a write failed, and returns the reason. */

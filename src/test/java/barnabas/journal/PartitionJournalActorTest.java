@@ -340,8 +340,9 @@ class PartitionJournalActorTest {
         HangingDisk disk = new HangingDisk();
         PartitionPersistenceId flushed = recoveredOn(disk);
         // A write that arrives before the one in front has quite ended follows it to the pool.
-        Awaitility.await().pollInSameThread().until(() -> writtenOn(disk, flushed)
-                .contains("default-dispatcher"));
+        Awaitility.await()
+                .pollInSameThread()
+                .until(() -> writtenOn(disk, flushed).contains("default-dispatcher"));
         disk.hangFlushes();
         try (Flusher flusher = new Flusher(1)) {
             flusher.flush(open(flushed).log(), open(flushed).log().endOffset());
@@ -450,8 +451,9 @@ class PartitionJournalActorTest {
         List<Object> answers = journal.answers(messages);
         JournalDriver.expectWritten(answers.subList(0, 2), 1);
         assertThat(answers.get(2))
-                .isInstanceOfSatisfying(LoopMessageSuccess.class, looped -> assertThat(looped.message())
-                        .isEqualTo("later"));
+                .isInstanceOfSatisfying(
+                        LoopMessageSuccess.class,
+                        looped -> assertThat(looped.message()).isEqualTo("later"));
         journal.send(messages.subList(1, 2));
         assertThat(journal.answers(messages.subList(1, 2))).last().isInstanceOf(LoopMessageSuccess.class);
     }

@@ -73,12 +73,11 @@ class AbortedTransactionsPropertiesTest {
         void append() throws IOException {
             long base = log.endOffset();
             long producer = random.nextInt(PRODUCERS);
-            ByteBuffer batch =
-                    switch (random.nextInt(5)) {
-                        case 0 -> Batches.batch(base, 0, 1, 10);
-                        case 1, 2 -> Transactional.marker(base, producer, random.nextBoolean());
-                        default -> Transactional.batch(base, producer, 0, 1 + random.nextInt(3));
-                    };
+            ByteBuffer batch = switch (random.nextInt(5)) {
+                case 0 -> Batches.batch(base, 0, 1, 10);
+                case 1, 2 -> Transactional.marker(base, producer, random.nextBoolean());
+                default -> Transactional.batch(base, producer, 0, 1 + random.nextInt(3));
+            };
             Compaction.append(log, batch.duplicate());
             appended.put(base, batch);
             producers.replay(BatchHeader.read(batch, 0), ControlBatches.readEndMarker(batch));
@@ -190,8 +189,9 @@ class AbortedTransactionsPropertiesTest {
                     case 6, 7 -> Transactional.checkpoint(world.log, world.folder, world.producers);
                     case 8 -> world.log.flushTransactions(world.log.endOffset()); // and a crash before the checkpoint
                     case 9, 10 -> world.compact();
-                    case 11 -> world.log.advanceStart(world.log.startOffset()
-                            + world.random.nextLong(1 + world.log.endOffset() - world.log.startOffset()));
+                    case 11 ->
+                        world.log.advanceStart(world.log.startOffset()
+                                + world.random.nextLong(1 + world.log.endOffset() - world.log.startOffset()));
                     default -> world.append();
                 }
                 world.check();

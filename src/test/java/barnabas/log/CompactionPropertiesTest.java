@@ -250,7 +250,7 @@ class CompactionPropertiesTest {
         }
 
         private long end() {
-            ByteBuffer last = batches.get(batches.size() - 1);
+            ByteBuffer last = batches.getLast();
             return BatchHeader.read(last, 0).nextOffset();
         }
 

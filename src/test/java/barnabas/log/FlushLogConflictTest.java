@@ -73,8 +73,10 @@ class FlushLogConflictTest extends FlushLogFixture {
         assertThat(process.conflicts).containsExactly(new FlushLog.Conflict(folder(0), JOINED, JOINED + LOST - 1));
         cutPower();
         assertThat(segment(0)).hasBinaryContent(newer);
-        assertThat(copies()).hasSize(2).first().satisfies(copy -> assertThat(copy)
-                .hasBinaryContent(older));
+        assertThat(copies())
+                .hasSize(2)
+                .first()
+                .satisfies(copy -> assertThat(copy).hasBinaryContent(older));
         assertThat(open(1).endOffset()).isEqualTo(JOINED + 1);
         writeFrames(joined(2), 1);
         assertThat(process.conflicts).isEmpty();

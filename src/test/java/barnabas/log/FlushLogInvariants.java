@@ -45,6 +45,7 @@ final class FlushLogInvariants {
         this.disk = disk;
     }
 
+    @SuppressWarnings("ReferenceEquality") // The disk replaces the array of a file that changes.
     void check(List<ExpectedLog> logs) throws IOException {
         Map<String, byte[]> root = disk.stored(disk.root());
         for (int i = 0; i < files.length; i++) {

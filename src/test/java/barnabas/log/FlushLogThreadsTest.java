@@ -93,7 +93,7 @@ class FlushLogThreadsTest extends FlushLogFixture {
                 // The flush thread copies this batch while it is cut.
                 log.append(Batches.one(log.endOffset(), 0, 1, 100), log.endOffset());
                 flusher.makeDurable(log, log.endOffset());
-                batches.remove(batches.size() - 1);
+                batches.removeLast();
                 log.truncateTo(batches.size());
             }
         }

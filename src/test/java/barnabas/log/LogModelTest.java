@@ -44,7 +44,7 @@ class LogModelTest {
         void truncateTo(long offset) {
             while (!batches.isEmpty() && header(batches.size() - 1).lastOffset() >= offset) {
                 end = header(batches.size() - 1).baseOffset();
-                batches.remove(batches.size() - 1);
+                batches.removeLast();
             }
             flushed = Math.min(flushed, end);
             lastEpoch =

@@ -44,8 +44,11 @@ final class PageCacheChannel extends FileChannel {
     @Override
     public int write(ByteBuffer from, long at) throws IOException {
         int bytes = from.remaining();
-        disk.call(Kind.WRITE, path, () -> file().write(from, (int) at, bytes), () -> file().write(
-                        from.duplicate(), (int) at, bytes / 2));
+        disk.call(
+                Kind.WRITE,
+                path,
+                () -> file().write(from, (int) at, bytes),
+                () -> file().write(from.duplicate(), (int) at, bytes / 2));
         return bytes;
     }
 

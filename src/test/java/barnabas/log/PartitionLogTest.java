@@ -164,7 +164,7 @@ class PartitionLogTest {
         while (offset < log.endOffset()) {
             ByteBuffer bytes = ((ReadResult.Batches) log.view().read(offset, 700, Long.MAX_VALUE, true)).bytes();
             List<BatchHeader> headers = Batches.headers(bytes);
-            offset = headers.get(headers.size() - 1).nextOffset();
+            offset = headers.getLast().nextOffset();
             byte[] copy = new byte[bytes.remaining()];
             bytes.duplicate().get(copy);
             out.write(copy);

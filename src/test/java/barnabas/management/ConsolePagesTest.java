@@ -339,12 +339,10 @@ class ConsolePagesTest extends ManagementTestBase {
                             .filter(group -> group.name().compareTo(list.after()) > 0)
                             .limit(list.limit())
                             .toList();
-                    boolean more = !page.get(page.size() - 1).equals(groups.get(count - 1));
+                    boolean more = !page.getLast().equals(groups.get(count - 1));
                     list.replyTo()
                             .tell(new GroupsResponder.Listed(new GroupViews.Groups(
-                                    page,
-                                    false,
-                                    more ? page.get(page.size() - 1).name() : null)));
+                                    page, false, more ? page.getLast().name() : null)));
                     return Behaviors.same();
                 })
                 .onAnyMessage(message -> Behaviors.same())

@@ -17,16 +17,14 @@ class ManagementLifecycleTest {
     @Test
     void aNodeBootstrapsThroughItsOwnPortAndReleasesIt() throws Exception {
         int port = freePort();
-        String seeds =
-                """
+        String seeds = """
                 akka.management.cluster.bootstrap.contact-point-discovery {
                   service-name = barnabas, required-contact-point-nr = 1, stable-margin = 100ms, interval = 100ms
                 }
                 akka.management.cluster.bootstrap.contact-point.probe-interval = 100ms
                 akka.management.http.port = %1$d
                 akka.discovery.config.services.barnabas.endpoints = [{ host = "127.0.0.1", port = %1$d }]
-                """
-                        .formatted(port);
+                """.formatted(port);
         try (TestNode node = new TestNode(seeds)) {
             ManagementServer server = node.start(port);
             server.loadRoutes().toCompletableFuture().get(10, SECONDS);

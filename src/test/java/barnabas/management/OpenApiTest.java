@@ -57,9 +57,10 @@ class OpenApiTest extends ManagementTestBase {
                     .isTrue();
         }
         Set<String> names = new HashSet<>();
-        description.findValues("operationId").forEach(name -> assertThat(names.add(name.asText()))
-                .as(name.asText())
-                .isTrue());
+        description
+                .findValues("operationId")
+                .forEach(name ->
+                        assertThat(names.add(name.asText())).as(name.asText()).isTrue());
     }
 
     /** Records define the responses. The description must have each of their fields. */

@@ -17,9 +17,10 @@ import java.util.Locale;
 record Operation(String method, String path, String body) {
     static List<Operation> all() {
         List<Operation> all = new ArrayList<>();
-        description().at("/paths").properties().forEach(path -> path.getValue()
+        description()
+                .at("/paths")
                 .properties()
-                .forEach(method -> {
+                .forEach(path -> path.getValue().properties().forEach(method -> {
                     if (method.getValue().has("responses")) {
                         all.add(new Operation(
                                 method.getKey().toUpperCase(Locale.ROOT),

@@ -134,8 +134,7 @@ public final class TestNode implements AutoCloseable {
 
     public TestNode(String overrides) {
         Config node = ConfigFactory.parseResources("application.conf").resolve().getConfig("barnabas");
-        Config own = ConfigFactory.parseString(
-                """
+        Config own = ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.actor.default-dispatcher.thread-pool-executor.fixed-pool-size = 2
                 akka.management.http.hostname = "127.0.0.1"

@@ -64,8 +64,9 @@ class TopicPlanTest {
                         AT_SOURCE,
                         new NewTopic(
                                 "orders", 3, -1, Map.of(), Map.of("retention.ms", "-1", "cleanup.policy", "delete"))));
-        assertThat(plan.problems()).singleElement().satisfies(problem -> assertThat(problem.reason())
-                .contains("segment.bytes"));
+        assertThat(plan.problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.reason()).contains("segment.bytes"));
     }
 
     @Test

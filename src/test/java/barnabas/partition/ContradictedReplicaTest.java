@@ -29,8 +29,9 @@ class ContradictedReplicaTest extends ThreeReplicas {
         }
         awaitHighWatermark(5);
         ReplicaHost.result(replicas.get(first).deleteRecords(deletedBelow).toCompletableFuture());
-        await("all replicas have deleted them").until(() -> replicas.values().stream()
-                .allMatch(replica -> replica.snapshot().logStartOffset() >= deletedBelow));
+        await("all replicas have deleted them")
+                .until(() -> replicas.values().stream()
+                        .allMatch(replica -> replica.snapshot().logStartOffset() >= deletedBelow));
         left = followers(first).get(0);
         hosts.forEach(host -> host.stop(actors.get(host)));
         committed = segments(left);

@@ -171,8 +171,9 @@ class DamagedReplicaTest extends ThreeReplicas {
         assertThat(damaged.fetch(0, -1, 1 << 20, true).error()).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
         assertThat(damaged.damaged()).isTrue();
 
-        await("its files are moved aside").atMost(REPAIRED_MAX).until(() -> !setAside(hurt)
-                .isEmpty());
+        await("its files are moved aside")
+                .atMost(REPAIRED_MAX)
+                .until(() -> !setAside(hurt).isEmpty());
         replicas.put(hurt, ReplicaHost.next(hurt.opened));
         awaitRepaired(hurt);
         ReplicaHost now = leader();
@@ -195,8 +196,9 @@ class DamagedReplicaTest extends ThreeReplicas {
         replicas.get(hurt).scrub(bytes -> true);
         assertThat(replicas.get(hurt).damaged()).isTrue();
 
-        await("its files are aside").atMost(REPAIRED_MAX).until(() -> !setAside(hurt)
-                .isEmpty());
+        await("its files are aside")
+                .atMost(REPAIRED_MAX)
+                .until(() -> !setAside(hurt).isEmpty());
         replicas.put(hurt, ReplicaHost.next(hurt.opened));
         awaitRepaired(hurt);
         commit(leader(), "after");
@@ -240,8 +242,9 @@ class DamagedReplicaTest extends ThreeReplicas {
         start(away);
         await("another leads").atMost(REPAIRED_MAX).until(() -> leader() != first);
         ReplicaHost second = leader();
-        await("it was damaged").atMost(REPAIRED_MAX).until(() -> !setAside(first)
-                .isEmpty());
+        await("it was damaged")
+                .atMost(REPAIRED_MAX)
+                .until(() -> !setAside(first).isEmpty());
         replicas.put(first, ReplicaHost.next(first.opened));
         awaitRepaired(first);
         commit(second, "after");

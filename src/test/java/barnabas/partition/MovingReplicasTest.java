@@ -279,10 +279,12 @@ class MovingReplicasTest {
         start(host(1));
         target(1, 2, 3);
         awaitVoters(1, 2, 3);
-        await("it is sound again").atMost(PATIENCE).until(() -> !host(1).shared
-                .stateLog()
-                .state(ReplicaHost.ORDERS.topicIdPartition())
-                .damaged());
+        await("it is sound again")
+                .atMost(PATIENCE)
+                .until(() -> !host(1).shared
+                        .stateLog()
+                        .state(ReplicaHost.ORDERS.topicIdPartition())
+                        .damaged());
         write(5);
         assertEqual(1, 2, 3);
     }

@@ -35,12 +35,14 @@ class RaftEventsTest extends ThreeReplicas {
                         "epoch",
                         Integer.toString(replicas.get(second).snapshot().leaderEpoch()));
 
-        await("the third follows").untilAsserted(() -> assertThat(
-                        told(third, EventKind.LEADER_CHANGED).details())
-                .containsEntry("leader", second.self().broker().toString()));
-        await("the former leader notices that it has no majority").untilAsserted(() -> assertThat(
-                        told(first, EventKind.LEADER_RESIGNED).cause())
-                .isEqualTo("it had no connection to a majority of the voters"));
+        await("the third follows")
+                .untilAsserted(
+                        () -> assertThat(told(third, EventKind.LEADER_CHANGED).details())
+                                .containsEntry("leader", second.self().broker().toString()));
+        await("the former leader notices that it has no majority")
+                .untilAsserted(
+                        () -> assertThat(told(first, EventKind.LEADER_RESIGNED).cause())
+                                .isEqualTo("it had no connection to a majority of the voters"));
     }
 
     @Test
@@ -76,9 +78,10 @@ class RaftEventsTest extends ThreeReplicas {
                 .isEqualTo("broker " + lost.self().broker() + " does not answer");
 
         links.heal();
-        await("it is in sync again").untilAsserted(() -> assertThat(
-                        told(leader, EventKind.IN_SYNC_CHANGED).cause())
-                .contains("broker " + lost.self().broker() + " has caught up"));
+        await("it is in sync again")
+                .untilAsserted(
+                        () -> assertThat(told(leader, EventKind.IN_SYNC_CHANGED).cause())
+                                .contains("broker " + lost.self().broker() + " has caught up"));
     }
 
     /** The last event of this kind that the broker reported. */
@@ -86,6 +89,6 @@ class RaftEventsTest extends ThreeReplicas {
         List<Event> told =
                 host.happened.stream().filter(event -> event.kind() == kind).toList();
         assertThat(told).as("%s of broker %s", kind, host.self().broker()).isNotEmpty();
-        return told.get(told.size() - 1);
+        return told.getLast();
     }
 }

@@ -295,8 +295,9 @@ class RemoteReadTest {
 
         await("the log begins on the disk").until(() -> offset(tiered, -2) == offset(tiered, -4));
         long localStart = offset(tiered, -4);
-        await("the objects are gone").ignoreExceptions().until(() -> objects().stream()
-                .allMatch(object -> baseOffset(object) >= localStart));
+        await("the objects are gone")
+                .ignoreExceptions()
+                .until(() -> objects().stream().allMatch(object -> baseOffset(object) >= localStart));
         assertThat(offset(tiered, -5)).isEqualTo(-1);
         result(tiered.deleteRecords(tiered.snapshot().latestOffset()).toCompletableFuture());
         await("the copies are gone").ignoreExceptions().until(() -> objects().isEmpty());

@@ -99,8 +99,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
 
     /** @param initialVoters the first voters of every partition; if there are none, this broker is the only one */
     ReplicaHost(Path dir, BrokerId broker, ReplicationLinks links, AtomicReference<Membership> initialVoters) {
-        kit = ActorTestKit.create(ConfigFactory.parseString(
-                        """
+        kit = ActorTestKit.create(ConfigFactory.parseString("""
                         akka.actor.allow-java-serialization = off
                         akka.persistence.snapshot-store.plugin = "akka.persistence.no-snapshot-store"
                         akka.actor.testkit.typed.single-expect-default = 20s

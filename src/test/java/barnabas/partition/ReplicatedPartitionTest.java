@@ -66,8 +66,9 @@ class ReplicatedPartitionTest extends ThreeReplicas {
         links.cutOff(leader.self().broker());
         CompletableFuture<ProduceResult> waiting = send(replicas.get(leader), -1, Batches.of("second"));
 
-        await("it steps down").pollInterval(Duration.ofMillis(10)).until(() -> !links.leaders()
-                .contains(leader.self().broker()));
+        await("it steps down")
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> !links.leaders().contains(leader.self().broker()));
         // by then, that step has ended
         result(replicas.get(leader).producers().toCompletableFuture());
 
@@ -252,8 +253,9 @@ class ReplicatedPartitionTest extends ThreeReplicas {
         assertThat(result(replicas.get(leader).deleteRecords(2).toCompletableFuture())
                         .lowWatermark())
                 .isEqualTo(2);
-        await("on all").until(() -> replicas.values().stream()
-                .allMatch(replica -> replica.snapshot().logStartOffset() == 2));
+        await("on all")
+                .until(() -> replicas.values().stream()
+                        .allMatch(replica -> replica.snapshot().logStartOffset() == 2));
     }
 
     /** Rule M6. */

@@ -51,8 +51,9 @@ class ReplicatedTransactionsTest extends ThreeReplicas {
     }
 
     private void awaitLastStableOffset(long offset) {
-        await("all replicas know that it is decided").until(() -> replicas.values().stream()
-                .allMatch(replica -> replica.snapshot().lastStableOffset() == offset));
+        await("all replicas know that it is decided")
+                .until(() -> replicas.values().stream()
+                        .allMatch(replica -> replica.snapshot().lastStableOffset() == offset));
     }
 
     /** Rule X25: consumers may read from any replica, and any replica may lead next. */

@@ -75,8 +75,9 @@ abstract class ThreeReplicas {
     }
 
     void awaitHighWatermark(long offset) {
-        await("all replicas know that it is committed").until(() -> replicas.values().stream()
-                .allMatch(replica -> replica.snapshot().highWatermark() >= offset));
+        await("all replicas know that it is committed")
+                .until(() -> replicas.values().stream()
+                        .allMatch(replica -> replica.snapshot().highWatermark() >= offset));
     }
 
     byte[] segments(ReplicaHost host) {

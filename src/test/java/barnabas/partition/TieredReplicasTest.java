@@ -134,8 +134,9 @@ class TieredReplicasTest extends ThreeReplicas {
 
         switchOff().complete(true);
 
-        await("the copies are gone").ignoreExceptions().until(() -> objects(".segment")
-                .isEmpty());
+        await("the copies are gone")
+                .ignoreExceptions()
+                .until(() -> objects(".segment").isEmpty());
         configure(leader, tiering(Mode.COPYING));
         await("all is uploaded again")
                 .ignoreExceptions()

@@ -303,8 +303,9 @@ class DeliveriesTest {
 
         assertThat(queue.fetch("b", 10)).isEqualTo("8-9#1");
         assertThat(queue.confirm("a", say(ACCEPT, 1, 2))).isEqualTo(Errors.NONE);
-        assertThat(queue.notices).singleElement().satisfies(notice -> assertThat(notice.cause())
-                .startsWith("6 offsets below 8"));
+        assertThat(queue.notices)
+                .singleElement()
+                .satisfies(notice -> assertThat(notice.cause()).startsWith("6 offsets below 8"));
     }
 
     @Test

@@ -239,8 +239,9 @@ final class QueueFixture implements QueueHost {
             step.reads()
                     .forEach(read -> events.add(() ->
                             deliveries.onRead(read, List.of(read(read.parts().get(0))))));
-            step.responses().forEach(response -> assertThat(responses.put(response.ticket(), response))
-                    .isNull());
+            step.responses()
+                    .forEach(response -> assertThat(responses.put(response.ticket(), response))
+                            .isNull());
             dropped.addAll(step.dropped());
             saves.addAll(step.saves());
             letters.addAll(step.letters());
@@ -257,7 +258,7 @@ final class QueueFixture implements QueueHost {
         List<Span> spans = scan.ranges().stream()
                 .flatMap(range -> log.subList((int) range.first(), (int) range.last() + 1).stream())
                 .toList();
-        return new Scan.Result(false, spans, spans.get(spans.size() - 1).last() + 1, 0, List.of());
+        return new Scan.Result(false, spans, spans.getLast().last() + 1, 0, List.of());
     }
 
     private Read.Found read(Read.Part part) {

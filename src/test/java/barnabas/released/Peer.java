@@ -14,8 +14,7 @@ final class Peer {
     private Peer() {}
 
     static ActorSystem<Void> start() {
-        Config own = ConfigFactory.parseString(
-                """
+        Config own = ConfigFactory.parseString("""
                 akka {
                   actor.default-dispatcher.thread-pool-executor.fixed-pool-size = 2
                   remote.artery.canonical { hostname = "127.0.0.1", port = 0 }

@@ -36,16 +36,14 @@ public final class RecordedDataApplication implements AutoCloseable {
 
     /** Starts it, or starts it again, with its data below that folder. */
     RecordedDataApplication(Path dir) {
-        String config =
-                """
+        String config = """
                 barnabas { journal.dir = "%s", snapshot-store.dir = "%s" }
                 akka {
                   persistence { journal.plugin = "barnabas.journal", snapshot-store.plugin = "barnabas.snapshot-store" }
                   actor.serialization-bindings { "barnabas.released.RecordedDataNotebook$Stored" = jackson-cbor }
                   loglevel = WARNING
                 }
-                """
-                        .formatted(dir.resolve("journal"), dir.resolve("snapshots"));
+                """.formatted(dir.resolve("journal"), dir.resolve("snapshots"));
         system = ActorSystem.create(
                 Behaviors.empty(),
                 "application",

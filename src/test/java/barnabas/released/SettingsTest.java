@@ -45,8 +45,7 @@ class SettingsTest {
             "barnabas.kafka.tls.", "barnabas.kafka { protocol = SSL, tls { certificate = file, ca = file } }",
             "barnabas.management.tls.", "barnabas.management.tls { certificate = file, key = file }",
             "barnabas.security.exposed", "barnabas.kafka { host = 0.0.0.0, advertised-host = broker-1 }",
-            "barnabas.security.oauth.",
-                    """
+            "barnabas.security.oauth.", """
                     barnabas.kafka { protocol = SASL_PLAINTEXT, insecure = true, mechanisms = [OAUTHBEARER] }
                     barnabas.security.oauth { jwks-url = "https://keys/", issuer = login, audience = barnabas }""",
             "barnabas.tiering.s3.",

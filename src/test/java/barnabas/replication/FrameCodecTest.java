@@ -60,8 +60,8 @@ class FrameCodecTest {
 
     @Test
     void onlyAnnouncementsOfLeadersAreRelayed() {
-        ByteBuffer relayed = FrameCodec.encode(
-                new Frame.Relayed(new BrokerId(2), new Frame.Lead(new TopicIdPartition(new Uuid(1, 2), 3), 4)));
+        ByteBuffer relayed = FrameCodec.encode(new Frame.Relayed(
+                new BrokerId(2), new Frame.Lead(new TopicIdPartition(new Uuid(1, 2), 3), 4)));
         int typeAt = FrameCodec.HEAD_BYTES + Integer.BYTES;
         for (byte type : new byte[] {-1, 0, FrameCodec.HELLO, 6, 9, FrameCodec.RECORDS, 11, 12, 13, 14, 15}) {
             assertThatThrownBy(() -> decoded(relayed.duplicate().put(typeAt, type)))
@@ -109,22 +109,29 @@ class FrameCodecTest {
 
     private static Frame frame(int kind, Random random) {
         return switch (kind) {
-            case 0 -> new Frame.Hello(
-                    random.nextBoolean() ? Optional.empty() : Optional.of("Prag-ö" + random.nextInt()),
-                    broker(random),
-                    uuid(random),
-                    random.nextLong(),
-                    random.nextLong());
-            case 1 -> new Frame.LeaderList(
-                    random.ints(random.nextInt(5)).mapToObj(i -> inSync(random)).toList(), random.nextBoolean());
+            case 0 ->
+                new Frame.Hello(
+                        random.nextBoolean() ? Optional.empty() : Optional.of("Prag-ö" + random.nextInt()),
+                        broker(random),
+                        uuid(random),
+                        random.nextLong(),
+                        random.nextLong());
+            case 1 ->
+                new Frame.LeaderList(
+                        random.ints(random.nextInt(5))
+                                .mapToObj(i -> inSync(random))
+                                .toList(),
+                        random.nextBoolean());
             case 2 -> new Frame.Lead(partition(random), random.nextInt());
             case 3 -> new Frame.Withdraw(partition(random), random.nextInt());
             case 4 -> inSync(random);
             case 5 -> new Frame.Ping(random.nextLong());
             case 6 -> new Frame.Echo(random.nextLong());
             case 7 -> new Frame.Credit(random.nextLong());
-            case 15 -> new Frame.Unreachable(
-                    random.ints(random.nextInt(4)).mapToObj(i -> broker(random)).collect(Collectors.toSet()));
+            case 15 ->
+                new Frame.Unreachable(random.ints(random.nextInt(4))
+                        .mapToObj(i -> broker(random))
+                        .collect(Collectors.toSet()));
             case 16 -> new Frame.Relayed(broker(random), frame(1 + random.nextInt(4), random));
             case 17 -> new Frame.RelayEnded(broker(random));
             case 18 -> new Frame.Request(random.nextLong(), (byte) random.nextInt(), body(random));
@@ -146,38 +153,49 @@ class FrameCodecTest {
         int term = random.nextInt();
         return switch (kind) {
             case 8 -> new Message.VoteRequest(from, to, term, random.nextBoolean(), position(random), random.nextInt());
-            case 9 -> new Message.VoteReply(
-                    from,
-                    to,
-                    term,
-                    random.nextInt(),
-                    random.nextBoolean(),
-                    random.nextBoolean(),
-                    random.nextBoolean(),
-                    starts(random));
-            case 10 -> new Message.Append(
-                    from, to, term, position(random), List.of(), random.nextLong(), random.nextLong(), starts(random));
-            case 11 -> new Message.AppendReply(
-                    from,
-                    to,
-                    term,
-                    random.nextLong(),
-                    random.nextBoolean(),
-                    random.nextLong(),
-                    position(random),
-                    random.nextBoolean(),
-                    random.nextLong(),
-                    starts(random));
-            case 12 -> new Message.Reset(
-                    from,
-                    to,
-                    term,
-                    position(random),
-                    new Membership(random.ints(random.nextInt(6))
-                            .mapToObj(i -> replica(random))
-                            .toList()),
-                    random.nextLong(),
-                    starts(random).explicitLogStart());
+            case 9 ->
+                new Message.VoteReply(
+                        from,
+                        to,
+                        term,
+                        random.nextInt(),
+                        random.nextBoolean(),
+                        random.nextBoolean(),
+                        random.nextBoolean(),
+                        starts(random));
+            case 10 ->
+                new Message.Append(
+                        from,
+                        to,
+                        term,
+                        position(random),
+                        List.of(),
+                        random.nextLong(),
+                        random.nextLong(),
+                        starts(random));
+            case 11 ->
+                new Message.AppendReply(
+                        from,
+                        to,
+                        term,
+                        random.nextLong(),
+                        random.nextBoolean(),
+                        random.nextLong(),
+                        position(random),
+                        random.nextBoolean(),
+                        random.nextLong(),
+                        starts(random));
+            case 12 ->
+                new Message.Reset(
+                        from,
+                        to,
+                        term,
+                        position(random),
+                        new Membership(random.ints(random.nextInt(6))
+                                .mapToObj(i -> replica(random))
+                                .toList()),
+                        random.nextLong(),
+                        starts(random).explicitLogStart());
             case 13 -> new Message.TakeOver(from, to, term, random.nextLong());
             default -> new Message.NewerEpoch(from, to, term);
         };

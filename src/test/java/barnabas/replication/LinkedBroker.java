@@ -107,8 +107,7 @@ public final class LinkedBroker implements AutoCloseable {
         return ActorSystem.create(
                 Behaviors.empty(),
                 "link-test",
-                ConfigFactory.parseString(
-                                """
+                ConfigFactory.parseString("""
                                 akka.loglevel = WARNING
                                 akka.loggers = ["akka.event.slf4j.Slf4jLogger"]
                                 akka.logging-filter = "akka.event.slf4j.Slf4jLoggingFilter"
@@ -118,9 +117,7 @@ public final class LinkedBroker implements AutoCloseable {
                                 akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
                                 pool { type = Dispatcher, executor = "barnabas.sockets.WorkerPoolConfigurator", throughput = 32
                                   thread-pool-executor.fixed-pool-size = %d }
-                                """
-                                        .formatted(THREADS))
-                        .withFallback(ConfigFactory.load()));
+                                """.formatted(THREADS)).withFallback(ConfigFactory.load()));
     }
 
     static TcpReplicationLinks started(ActorSystem<?> system, LinkSettings settings) {

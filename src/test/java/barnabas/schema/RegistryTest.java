@@ -55,9 +55,12 @@ class RegistryTest {
     }
 
     private void assertRefused(SchemaRequest request, SchemaError error) {
-        assertThat(registry.ask(request)).isInstanceOfSatisfying(Refused.class, refused -> assertThat(refused.error())
-                .as(refused.message())
-                .isEqualTo(error));
+        assertThat(registry.ask(request))
+                .isInstanceOfSatisfying(
+                        Refused.class,
+                        refused -> assertThat(refused.error())
+                                .as(refused.message())
+                                .isEqualTo(error));
     }
 
     private void assertAnswered(SchemaRequest request) {
@@ -347,14 +350,15 @@ class RegistryTest {
         String subject = "s" + random.nextInt(3);
         return switch (random.nextInt(9)) {
             case 0, 1 -> registration(subject, order(random.nextInt(6)));
-            case 2 -> registration(
-                    subject,
-                    record("Holder", field("order", "Order")),
-                    new SchemaReference("Order", "s0", VersionKey.LATEST));
+            case 2 ->
+                registration(
+                        subject,
+                        record("Holder", field("order", "Order")),
+                        new SchemaReference("Order", "s0", VersionKey.LATEST));
             case 3 -> deletion(subject, 1 + random.nextInt(4), random.nextBoolean());
             case 4, 5 -> new DeleteSubject(subject, random.nextBoolean());
-            case 6 -> new SetConfig(
-                    subject, random.nextBoolean() ? Compatibility.NONE : Compatibility.FULL, null, true);
+            case 6 ->
+                new SetConfig(subject, random.nextBoolean() ? Compatibility.NONE : Compatibility.FULL, null, true);
             case 7 -> new GetSchema(1 + random.nextInt(30));
             default -> new ListByPrefix("", Visibility.ALL, false, VersionKey.START);
         };

@@ -45,8 +45,7 @@ class BrokerKeysTest {
 
     @Test
     void aSettingIsListedUnderTheKafkaNameThatAFileCanUse() {
-        String changed =
-                """
+        String changed = """
                 node.id=1
                 broker.rack=a
                 replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector

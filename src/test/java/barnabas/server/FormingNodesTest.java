@@ -90,10 +90,12 @@ class FormingNodesTest {
                 .isEqualTo("1@" + meta(1).getProperty("directory.id") + ",2@" + meta(2).getProperty("directory.id"))
                 .isEqualTo(meta(2).getProperty("voters"));
 
-        await("the events of both starts").atMost(TIMEOUT).untilAsserted(() -> assertThat(
-                        get(management.get(1), "/api/events?kind=broker-started,topic-created"))
-                .contains("\"broker\":1,\"kind\":\"broker-started\"", "\"broker\":2,\"kind\":\"broker-started\"")
-                .contains("\"silent\":[]"));
+        await("the events of both starts")
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(get(management.get(1), "/api/events?kind=broker-started,topic-created"))
+                        .contains(
+                                "\"broker\":1,\"kind\":\"broker-started\"", "\"broker\":2,\"kind\":\"broker-started\"")
+                        .contains("\"silent\":[]"));
 
         launch(3, management, 0, "").awaitStart();
         assertThat(meta(3).getProperty("cluster.id")).isEqualTo(meta(1).getProperty("cluster.id"));
@@ -120,9 +122,10 @@ class FormingNodesTest {
         first.terminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
         launch(1, management, 0, seeds).awaitStart();
-        await("both are members of one cluster").atMost(TIMEOUT).untilAsserted(() -> assertThat(
-                        get(management.get(0), "/cluster/members"))
-                .contains("\"broker-1\"", "\"broker-2\""));
+        await("both are members of one cluster")
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(get(management.get(0), "/cluster/members"))
+                        .contains("\"broker-1\"", "\"broker-2\""));
     }
 
     private static String get(int port, String path) throws Exception {
@@ -156,13 +159,11 @@ class FormingNodesTest {
     void brokersWithCertificatesFindEachOtherOverTls() throws Exception {
         Certificates certificates = new Certificates(dir);
         certificates.key("broker", "IP:127.0.0.1");
-        String tls =
-                """
+        String tls = """
                 barnabas { cluster.voters = [1, 2], management {
                   host = "127.0.0.1", tls { certificate = "%1$s", key = "%2$s", ca = "%1$s" }
                 } }
-                """
-                        .formatted(certificates.pem("broker"), certificates.keyPem("broker"));
+                """.formatted(certificates.pem("broker"), certificates.keyPem("broker"));
         List<Integer> management = FreePorts.take(2);
         List<Node> voting = List.of(launch(1, management, 0, tls), launch(2, management, 0, tls));
         voting.forEach(Node::awaitStart);
@@ -187,11 +188,8 @@ class FormingNodesTest {
         List<Node> members = new ArrayList<>();
         for (int id : List.of(1, 2)) {
             Path made = authority.issueForBroker(id, List.of("127.0.0.1"), "barnabas-broker");
-            members.add(launch(
-                    id,
-                    management,
-                    cluster.get(id - 1),
-                    """
+            members.add(
+                    launch(id, management, cluster.get(id - 1), """
                     barnabas {
                       cluster.voters = [1, 2]
                       management.writable = true
@@ -199,8 +197,7 @@ class FormingNodesTest {
                       tls { certificate = "%s/certificate.pem", key = "%s/key.pem", ca = "%s" }
                       kafka { protocol = SSL, client-certificates = required }
                     }
-                    """
-                            .formatted(made, made, authority.certificate())));
+                    """.formatted(made, made, authority.certificate())));
         }
         members.forEach(Node::awaitStart);
 
@@ -271,12 +268,14 @@ class FormingNodesTest {
     void aWaitingNodeReportsTheMissingSeedsAndCanBeStopped() throws Exception {
         List<Integer> management = FreePorts.take(3);
         Node waiting = launch(1, management, 0, "barnabas.cluster.voters = [1, 2, 3]");
-        await("it reports the missing seeds").atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> assertThat(
-                        get(management.get(0), "/api/cluster"))
-                .contains(
-                        "waits for a majority of the 3 seeds: ",
-                        "127.0.0.1:" + management.get(1) + " refuses connections",
-                        "127.0.0.1:" + management.get(2) + " refuses connections"));
+        await("it reports the missing seeds")
+                .atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(get(management.get(0), "/api/cluster"))
+                        .contains(
+                                "waits for a majority of the 3 seeds: ",
+                                "127.0.0.1:" + management.get(1) + " refuses connections",
+                                "127.0.0.1:" + management.get(2) + " refuses connections"));
         waiting.stop();
         waiting.terminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         assertThatThrownBy(waiting::awaitStart)
@@ -296,8 +295,9 @@ class FormingNodesTest {
                     .all()
                     .get(30, TimeUnit.SECONDS);
             putOut(new Address("akka", AkkaSettings.SYSTEM, "127.0.0.1", clusterPort));
-            await("it has started again").atMost(TIMEOUT).until(() -> !node.management()
-                    .equals(before));
+            await("it has started again")
+                    .atMost(TIMEOUT)
+                    .until(() -> !node.management().equals(before));
             assertThat(admin.listTopics().names().get(30, TimeUnit.SECONDS)).containsExactly("orders");
         }
         assertThat(node.terminated().toCompletableFuture()).isNotDone();
@@ -307,8 +307,7 @@ class FormingNodesTest {
     private static void putOut(Address node) throws Exception {
         ActorSystem other = ActorSystem.create(
                 AkkaSettings.SYSTEM,
-                ConfigFactory.parseString(
-                                """
+                ConfigFactory.parseString("""
                                 akka {
                                   actor.provider = cluster, loglevel = WARNING, log-dead-letters = off
                                   remote.artery.canonical { hostname = "127.0.0.1", port = 0 }

@@ -70,9 +70,7 @@ class MembershipBridgeTest {
 
     private static Config member(List<String> roles) {
         return ConfigFactory.parseMap(Map.of("akka.cluster.roles", roles))
-                .withFallback(
-                        ConfigFactory.parseString(
-                                """
+                .withFallback(ConfigFactory.parseString("""
                         akka {
                           actor.provider = cluster, loglevel = ERROR, log-dead-letters = off
                           remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
@@ -96,40 +94,52 @@ class MembershipBridgeTest {
             kept.write(Map.of(THREE, new Address("three", 998, 999)));
             ActorRef<MembershipBridge.Command> bridge = here.spawn(
                     MembershipBridge.create(ONE, links, kept, () -> FeatureLevel.FENCES, Runnable::run, happened::add));
-            await("the stored addresses").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.peers)
-                    .containsOnly(Map.entry(THREE, InetSocketAddress.createUnresolved("three", 999))));
+            await("the stored addresses")
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(links.peers)
+                            .containsOnly(Map.entry(THREE, InetSocketAddress.createUnresolved("three", 999))));
 
             Cluster cluster = cluster(here.system());
             cluster.join(cluster.selfAddress());
             cluster(there.system()).join(cluster.selfAddress());
-            await("the second member").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.peers)
-                    .containsOnlyKeys(TWO, THREE)
-                    .containsEntry(TWO, InetSocketAddress.createUnresolved("127.0.0.1", 888)));
-            await("its address is stored").atMost(TIMEOUT).untilAsserted(() -> assertThat(kept.read())
-                    .containsEntry(TWO, new Address("127.0.0.1", port(there), 888))
-                    .containsKey(THREE));
+            await("the second member")
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(links.peers)
+                            .containsOnlyKeys(TWO, THREE)
+                            .containsEntry(TWO, InetSocketAddress.createUnresolved("127.0.0.1", 888)));
+            await("its address is stored")
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(kept.read())
+                            .containsEntry(TWO, new Address("127.0.0.1", port(there), 888))
+                            .containsKey(THREE));
             assertThat(links.suspected).isEmpty();
 
             await("it is up")
                     .atMost(TIMEOUT)
                     .until(() -> cluster(there.system()).selfMember().status().equals(MemberStatus.up()));
             bridge.tell(new MembershipBridge.Registered(Set.of(ONE)));
-            await("only the member is kept").atMost(TIMEOUT).untilAsserted(() -> assertThat(kept.read())
-                    .containsOnlyKeys(TWO));
+            await("only the member is kept")
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(kept.read()).containsOnlyKeys(TWO));
             assertThat(links.peers).containsOnlyKeys(TWO);
 
             cluster.down(cluster(there.system()).selfAddress());
-            await("the events of both changes").atMost(TIMEOUT).untilAsserted(() -> assertThat(happened)
-                    .extracting(Event::kind)
-                    .contains(EventKind.BROKER_JOINED, EventKind.BROKER_LEFT));
+            await("the events of both changes")
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(happened)
+                            .extracting(Event::kind)
+                            .contains(EventKind.BROKER_JOINED, EventKind.BROKER_LEFT));
             assertThat(happened).allSatisfy(event -> assertThat(event.details()).containsEntry("of", "broker 2"));
-            await("the broker is suspected").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.suspected)
-                    .containsExactly(TWO));
-            await("the former member is forgotten").atMost(TIMEOUT).until(() -> kept.read()
-                    .isEmpty());
+            await("the broker is suspected")
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(links.suspected).containsExactly(TWO));
+            await("the former member is forgotten")
+                    .atMost(TIMEOUT)
+                    .until(() -> kept.read().isEmpty());
             assertThat(links.peers).isEmpty();
-            await("its process is fenced").atMost(TIMEOUT).untilAsserted(() -> assertThat(links.fenced)
-                    .containsOnly(Map.entry(TWO, 22L)));
+            await("its process is fenced")
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(links.fenced).containsOnly(Map.entry(TWO, 22L)));
             assertThat(happened)
                     .filteredOn(event -> event.kind() == EventKind.BROKER_LEFT)
                     .singleElement()

@@ -123,8 +123,9 @@ final class ModelledCluster implements AutoCloseable {
     /** Connects all brokers, creates the real one's topics, and waits until all partitions are in sync. */
     void connect() throws Exception {
         connect(peers);
-        await().atMost(TIMEOUT).until(() -> get("/api/brokers").findValuesAsText("alive").stream()
-                .allMatch("true"::equals));
+        await().atMost(TIMEOUT)
+                .until(() ->
+                        get("/api/brokers").findValuesAsText("alive").stream().allMatch("true"::equals));
         createTopics(0);
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(this::assertHealthy);
     }
@@ -230,15 +231,16 @@ final class ModelledCluster implements AutoCloseable {
     private List<Thread> threads() {
         Thread[] all = new Thread[2 * threads.activeCount()];
         return Arrays.stream(all, 0, threads.enumerate(all))
-                .sorted(Comparator.comparingLong(Thread::getId))
+                .sorted(Comparator.comparingLong(Thread::threadId))
                 .toList();
     }
 
     /** The processor time of each thread of the broker so far, in nanoseconds. */
     Map<Thread, Long> processorNanos() {
         return threads().stream()
-                .collect(Collectors.toMap(thread -> thread, thread -> ManagementFactory.getThreadMXBean()
-                        .getThreadCpuTime(thread.getId())));
+                .collect(Collectors.toMap(
+                        thread -> thread,
+                        thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId())));
     }
 
     /** Begins to watch the threads that serve sockets. */

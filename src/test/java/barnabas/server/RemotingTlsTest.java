@@ -85,8 +85,7 @@ class RemotingTlsTest {
 
     private Cluster member(int id, BrokerCertificates certificates) throws Exception {
         int port = FreePorts.take(1).get(0);
-        Config config = ConfigFactory.parseString(
-                        """
+        Config config = ConfigFactory.parseString("""
                         akka.remote.artery {
                           transport = tls-tcp
                           canonical { hostname = "127.0.0.1", port = %d }
@@ -98,8 +97,7 @@ class RemotingTlsTest {
                         akka.coordinated-shutdown.default-phase-timeout = 10ms
                         akka.coordinated-shutdown.phases.cluster-exiting.timeout = 10ms
                         akka.actor.default-dispatcher.thread-pool-executor.fixed-pool-size = 2
-                        """
-                                .formatted(port, id))
+                        """.formatted(port, id))
                 .withFallback(ConfigFactory.load().getConfig("barnabas").withOnlyPath("akka"))
                 .withFallback(ConfigFactory.defaultReference());
         ActorSystem system = ActorSystem.create(
@@ -129,8 +127,10 @@ class RemotingTlsTest {
     }
 
     private void awaitRefusalOf(int id) {
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(refusals)
-                .anyMatch(event -> event.toString().contains("its certificate is not that of broker-id=" + id)));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(refusals)
+                        .anyMatch(
+                                event -> event.toString().contains("its certificate is not that of broker-id=" + id)));
     }
 
     @Test

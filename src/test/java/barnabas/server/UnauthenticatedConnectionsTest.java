@@ -38,13 +38,11 @@ class UnauthenticatedConnectionsTest {
     private Node node;
 
     private void start(String authenticationTimeout) {
-        config = Ports.assignPorts(EmbeddedBrokers.config(
-                dir.resolve("data"),
-                """
+        config = Ports.assignPorts(
+                EmbeddedBrokers.config(dir.resolve("data"), """
                 barnabas.management.password = "%s"
                 barnabas.limits { authentication-timeout = %s, request-timeout = 10m }
-                """
-                        .formatted(PASSWORD, authenticationTimeout)));
+                """.formatted(PASSWORD, authenticationTimeout)));
         node = Node.start(config);
     }
 

@@ -28,8 +28,7 @@ class WireNamesTest {
 
     private static final ExtendedActorSystem SYSTEM = (ExtendedActorSystem) ActorSystem.create(
             "names",
-            ConfigFactory.parseString(
-                            """
+            ConfigFactory.parseString("""
                             akka {
                               actor.serialization-bindings {
                                 "barnabas.server.WireNamesTest$FirstDoor$Ask" = jackson-cbor

@@ -45,9 +45,7 @@ final class Disk {
     }
 
     long end() {
-        return cached.isEmpty()
-                ? base.endOffset()
-                : cached.get(cached.size() - 1).batch().nextOffset();
+        return cached.isEmpty() ? base.endOffset() : cached.getLast().batch().nextOffset();
     }
 
     /** Begins a write. */

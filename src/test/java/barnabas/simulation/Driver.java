@@ -159,8 +159,9 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     public void publish(Output output) {
         lease = replica.leaseCondition();
         if (kind == RaftNode.Kind.LEADER) {
-            replicaSet.mirror().ifPresent(mirror -> mirror.controller()
-                    .requireVotersOfEra(replica.term(), replica.membership()));
+            replicaSet
+                    .mirror()
+                    .ifPresent(mirror -> mirror.controller().requireVotersOfEra(replica.term(), replica.membership()));
         }
         replicaSet
                 .history()

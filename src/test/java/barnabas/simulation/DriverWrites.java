@@ -55,7 +55,7 @@ final class DriverWrites {
         List<Entry> entries = byProducer.get(producer);
         return entries == null || entries.isEmpty()
                 ? replicaSet.history().lastBelow(producer, base.endOffset())
-                : entries.get(entries.size() - 1);
+                : entries.getLast();
     }
 
     List<Entry> handedOut() {
@@ -63,7 +63,7 @@ final class DriverWrites {
     }
 
     Position lastHandedOut() {
-        return handedOut.isEmpty() ? base : handedOut.get(handedOut.size() - 1).end();
+        return handedOut.isEmpty() ? base : handedOut.getLast().end();
     }
 
     private void later(long delayMs, Runnable what) {

@@ -22,7 +22,7 @@ final class MirrorController {
     }
 
     private Input.Era newest() {
-        return eras.get(eras.size() - 1);
+        return eras.getLast();
     }
 
     int eraCount() {

@@ -27,8 +27,8 @@ class MirrorMutationTest {
     private static Scenario.Profile profile(BrokenMirrorRules broken) {
         return switch (broken) {
             case Y4_A_MAJORITY_COMMITS_ANY_OLDER_EPOCH, Y4_COMMITS_WHAT_ONE_FOLLOWER_HAS -> Scenario.Profile.ELECTIONS;
-            case Y2_A_RESET_NAMES_THE_VOTERS_OF_THE_ERA, Y3_A_LEADER_COUNTS_THE_VOTERS_OF_A_NEWER_ERA -> Scenario
-                    .Profile.MEMBERS;
+            case Y2_A_RESET_NAMES_THE_VOTERS_OF_THE_ERA, Y3_A_LEADER_COUNTS_THE_VOTERS_OF_A_NEWER_ERA ->
+                Scenario.Profile.MEMBERS;
             default -> Scenario.Profile.MIXED;
         };
     }

@@ -20,8 +20,9 @@ class MoveSimulationTest {
     }
 
     private static void playAll(LongConsumer play) {
-        LongStream.rangeClosed(1, SEEDS).forEach(seed -> assertThatCode(() -> play.accept(seed))
-                .as("seed=%d", seed)
-                .doesNotThrowAnyException());
+        LongStream.rangeClosed(1, SEEDS)
+                .forEach(seed -> assertThatCode(() -> play.accept(seed))
+                        .as("seed=%d", seed)
+                        .doesNotThrowAnyException());
     }
 }

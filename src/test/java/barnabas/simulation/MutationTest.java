@@ -80,11 +80,8 @@ class MutationTest {
     private static Scenario.Profile profile(Flaw flaw) {
         return switch (flaw) {
             case WIPED_DISK_KEEPS_ITS_ID, TRUSTS_DAMAGED_DISK -> DISKS;
-            case LEASE_FROM_ECHO,
-                    FORGETS_SUSPENDED_TIME,
-                    RESET_MEANS_DEAD,
-                    DOUBT_MEANS_DEAD,
-                    ADMITS_A_SECOND_PROCESS -> LINKS;
+            case LEASE_FROM_ECHO, FORGETS_SUSPENDED_TIME, RESET_MEANS_DEAD, DOUBT_MEANS_DEAD, ADMITS_A_SECOND_PROCESS ->
+                LINKS;
             case TRUSTS_UNCLEAN_DISK, LIES_ABOUT_FLUSH -> CRASHES;
             default -> MIXED;
         };

@@ -227,10 +227,15 @@ final class Node implements Links {
     private void ping(int peer) {
         long sentMs = clockMs();
         long session = watches[peer].session();
-        replicaSet.network().say(id, peer, () -> replicaSet.network().say(peer, id, () -> {
-            long counts = flaw == Flaw.LEASE_FROM_ECHO ? clockMs() : sentMs;
-            watches[peer].onEcho(session, counts);
-        }));
+        replicaSet
+                .network()
+                .say(
+                        id,
+                        peer,
+                        () -> replicaSet.network().say(peer, id, () -> {
+                            long counts = flaw == Flaw.LEASE_FROM_ECHO ? clockMs() : sentMs;
+                            watches[peer].onEcho(session, counts);
+                        }));
     }
 
     /** Rule F6. */

@@ -30,10 +30,12 @@ final class Producer {
         long mine = ++attempt;
         int at = replicaSet.leaderHint(target);
         Request request = new Request(id, sequence, 1 + sequence % 3, answer -> onAnswer(mine, answer));
-        world.after(world.between(0, 3), () -> replicaSet.node(at).process(() -> {
-            Node node = replicaSet.node(at);
-            node.toReplica(() -> node.driver().produce(request));
-        }));
+        world.after(
+                world.between(0, 3),
+                () -> replicaSet.node(at).process(() -> {
+                    Node node = replicaSet.node(at);
+                    node.toReplica(() -> node.driver().produce(request));
+                }));
         world.after(TIMEOUT_MS, () -> {
             if (mine == attempt) {
                 again();

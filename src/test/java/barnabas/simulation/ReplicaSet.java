@@ -81,8 +81,8 @@ final class ReplicaSet {
     private void tellTarget(Node node) {
         world.after(
                 world.between(0, 100),
-                () -> node.process(
-                        () -> node.toReplica(() -> node.driver().input(new Input.Target(target, Set.of())))));
+                () -> node.process(() ->
+                        node.toReplica(() -> node.driver().input(new Input.Target(target, Set.of())))));
     }
 
     /** The node that a producer asks: usually the announced leader, otherwise {@code otherwise}. */

@@ -66,14 +66,14 @@ public final class TaskTimes implements AutoCloseable {
         Sampled(Worker worker, Thread thread) {
             this.worker = worker;
             this.thread = thread;
-            this.sampledNanos = THREADS.getThreadCpuTime(thread.getId());
+            this.sampledNanos = THREADS.getThreadCpuTime(thread.threadId());
             this.beforeTaskNanos = sampledNanos;
         }
 
         /** The most that the task of the previous sample can have taken so far. */
         long sample() {
             long nowTask = worker.taskCount();
-            long nanos = THREADS.getThreadCpuTime(thread.getId());
+            long nanos = THREADS.getThreadCpuTime(thread.threadId());
             long taken = nanos - beforeTaskNanos;
             if (nowTask != task) {
                 task = nowTask;

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rule U26. The SDK reads its environment, so each case is a process. None asks a machine's metadata service. */
 class AwsCredentialsIT {
-    private static final String ROLE =
-            """
+    private static final String ROLE = """
             <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
             <AccessKeyId>id</AccessKeyId><SecretAccessKey>secret</SecretAccessKey><SessionToken>token</SessionToken>
             <Expiration>2999-01-01T00:00:00Z</Expiration>
@@ -78,9 +77,7 @@ class AwsCredentialsIT {
 
     @Test
     void aProfileWithSsoIsNamedAsALimit() throws Exception {
-        Files.writeString(
-                folder.resolve("config"),
-                """
+        Files.writeString(folder.resolve("config"), """
                 [default]
                 sso_start_url = http://127.0.0.1:1/start
                 sso_region = eu-west-1

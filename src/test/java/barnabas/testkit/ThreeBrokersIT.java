@@ -70,12 +70,13 @@ class ThreeBrokersIT {
 
     private void awaitAllInSync(String topic) {
         try (Admin admin = clients.admin()) {
-            await().ignoreExceptions().untilAsserted(() -> assertThat(admin.describeTopics(List.of(topic))
-                            .allTopicNames()
-                            .get()
-                            .get(topic)
-                            .partitions())
-                    .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(admin.describeTopics(List.of(topic))
+                                    .allTopicNames()
+                                    .get()
+                                    .get(topic)
+                                    .partitions())
+                            .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
         }
     }
 

@@ -62,7 +62,7 @@ class AdoptionCostTest {
         LeaderEpochs epochs = new LeaderEpochs(Position.START, new TreeMap<>(Map.of(0L, 1)), 1);
         for (long from = 0;
                 uploaded.size() < SEGMENTS;
-                from = uploaded.get(uploaded.size() - 1).endOffset()) {
+                from = uploaded.getLast().endOffset()) {
             Upload upload = Upload.prepare(ORDERS, log.view(), from, epochs, 0, Upload.Sizes.DEFAULT, 0);
             reader.store().put(reader.keys().folder(ORDERS) + upload.segment().name(), upload);
             uploaded.add(upload.segment());

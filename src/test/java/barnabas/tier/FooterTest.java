@@ -33,15 +33,13 @@ class FooterTest {
     @Test
     void theFormatStaysAsItIs() {
         assertThat(HexFormat.of().formatHex(Utils.toArray(bytes), 0, bytes.limit() - Integer.BYTES))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         42525331 0000000000000001 0000000000000002 00000003
                         00000004 000000000000000a 00000005 000000000000001e 00000002 00000001
                         000000000000000a 00000000 0000000000000062 00000001
                         0000000000000012 0000012c 0000000000000063 fffffffe
                         0000000000000007 0000000000000008 0000000000000021
-                        """
-                                .replaceAll("\\s", ""));
+                        """.replaceAll("\\s", ""));
         assertThat(SEGMENT.name()).isEqualTo("00000000000000000010_00000000000000000030_4_5_99_700_5.segment");
     }
 

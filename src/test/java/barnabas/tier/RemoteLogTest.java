@@ -93,7 +93,7 @@ class RemoteLogTest {
         }
 
         long uploadedEnd() {
-            return path.get(path.size() - 1).endOffset();
+            return path.getLast().endOffset();
         }
     }
 
@@ -170,7 +170,7 @@ class RemoteLogTest {
             List<RemoteLog> paths = new Histories(story.listed(), 0, story::compare).paths();
 
             assertThat(paths).as("seed %d", seed).hasSize(lost.isEmpty() ? 1 : 2);
-            RemoteLog newest = paths.get(paths.size() - 1);
+            RemoteLog newest = paths.getLast();
             assertThat(newest.segments()).as("seed %d", seed).allMatch(story.surviving()::has);
             assertThat(newest.gaps(0, Math.max(newest.endOffset(), story.uploadedEnd())))
                     .as("seed %d", seed)

@@ -276,8 +276,9 @@ class UploadTest {
 
         lead(EPOCH, 100).deleteBelow(count).toCompletableFuture().join();
 
-        assertThat(store.list("")).singleElement().matches(object -> object.key()
-                .contains("/start-"));
+        assertThat(store.list(""))
+                .singleElement()
+                .matches(object -> object.key().contains("/start-"));
     }
 
     /** Rule U16. */

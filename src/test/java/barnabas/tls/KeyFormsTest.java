@@ -26,8 +26,7 @@ class KeyFormsTest {
     static void create() throws Exception {
         assumeTrue(
                 new ProcessBuilder("sh", "-c", "command -v openssl").start().waitFor() == 0, "this test needs openssl");
-        shell(
-                """
+        shell("""
                 openssl genrsa -traditional -out rsa.key 2048
                 openssl ecparam -genkey -name prime256v1 -out ec.key
                 openssl genpkey -algorithm ed25519 -out ed.key
@@ -100,10 +99,7 @@ class KeyFormsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             rsa.pem         | ec.key  | ''           | KEY         | ec.key' is not the key of a certificate in
             rsa.pem         | ca.pem  | ''           | KEY         | contains no private key: it has only CERTIFICATE
             rsa.pem         | aes.key | ''           | PASSWORD    | its password is missing

@@ -73,25 +73,22 @@ final class TransactionsFixture {
 
         Errors error() {
             Object answer = answer(Object.class);
-            if (answer instanceof InitProducerIdResponseData init) {
-                return Errors.forCode(init.errorCode());
-            } else if (answer instanceof EndTxnResponseData end) {
-                return Errors.forCode(end.errorCode());
-            } else if (answer instanceof AddOffsetsToTxnResponseData offsets) {
-                return Errors.forCode(offsets.errorCode());
-            } else if (answer instanceof AddPartitionsToTxnResponseData partitions) {
-                return Errors.forCode(partitions
-                        .resultsByTopicV3AndBelow()
-                        .iterator()
-                        .next()
-                        .resultsByPartition()
-                        .iterator()
-                        .next()
-                        .partitionErrorCode());
-            } else if (answer instanceof JoinResult join) {
-                return join.error();
-            }
-            return (Errors) answer;
+            return switch (answer) {
+                case InitProducerIdResponseData init -> Errors.forCode(init.errorCode());
+                case EndTxnResponseData end -> Errors.forCode(end.errorCode());
+                case AddOffsetsToTxnResponseData offsets -> Errors.forCode(offsets.errorCode());
+                case AddPartitionsToTxnResponseData partitions ->
+                    Errors.forCode(partitions
+                            .resultsByTopicV3AndBelow()
+                            .iterator()
+                            .next()
+                            .resultsByPartition()
+                            .iterator()
+                            .next()
+                            .partitionErrorCode());
+                case JoinResult join -> join.error();
+                default -> (Errors) answer;
+            };
         }
     }
 
@@ -184,7 +181,7 @@ final class TransactionsFixture {
     }
 
     End lastEnd() {
-        return ends.get(ends.size() - 1);
+        return ends.getLast();
     }
 
     private void commit(Write write) {
@@ -233,7 +230,7 @@ final class TransactionsFixture {
     }
 
     @Nullable TransactionState lastRecord() {
-        return log.get(log.size() - 1).state();
+        return log.getLast().state();
     }
 
     /** Sets the state of the transactional id, as if a former coordinator had written it. */

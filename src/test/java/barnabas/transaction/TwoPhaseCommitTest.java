@@ -371,16 +371,16 @@ class TwoPhaseCommitTest {
         Identity by = given.get(Math.max(0, given.size() - 1 - random.nextInt(3)));
         boolean commit = random.nextBoolean();
         boolean keeps = random.nextBoolean();
-        Asked asked =
-                switch (random.nextInt(5)) {
-                    case 0, 1 -> at.ask(
-                            6,
-                            new TransactionRequest.Init(initRequest(named ? by : null)
-                                    .setEnable2Pc(true)
-                                    .setKeepPreparedTxn(keeps)));
-                    case 2, 3 -> at.join(by, commit ? P0 : P1);
-                    default -> at.end(5, by, commit);
-                };
+        Asked asked = switch (random.nextInt(5)) {
+            case 0, 1 ->
+                at.ask(
+                        6,
+                        new TransactionRequest.Init(initRequest(named ? by : null)
+                                .setEnable2Pc(true)
+                                .setKeepPreparedTxn(keeps)));
+            case 2, 3 -> at.join(by, commit ? P0 : P1);
+            default -> at.end(5, by, commit);
+        };
         if (asked.error() != Errors.NONE || asked.answer(Object.class) instanceof JoinResult) {
             return asked.error() + " " + marker(at);
         }

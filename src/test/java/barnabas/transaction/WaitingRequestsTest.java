@@ -119,7 +119,7 @@ class WaitingRequestsTest {
         f.commit(3, producer);
         assertThat(f.lastRecord().status()).isEqualTo(Status.PREPARE_COMMIT);
         f.add(producer, P0);
-        assertThat(f.writes.get(f.writes.size() - 1)).isEqualTo(2);
+        assertThat(f.writes.getLast()).isEqualTo(2);
         assertThat(f.log.get(f.log.size() - 2).state().status()).isEqualTo(Status.COMPLETE_COMMIT);
         f.commit(3, producer);
         f.pass(999);

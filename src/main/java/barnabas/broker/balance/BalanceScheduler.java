@@ -40,7 +40,8 @@ public final class BalanceScheduler {
         CHECK
     }
 
-    private record Ended(@Nullable Duration planning, @Nullable Throwable failure) implements Command {}
+    private record Ended(
+            @Nullable Duration planning, @Nullable Throwable failure) implements Command {}
 
     /**
      * What the balancer works with.

@@ -37,7 +37,8 @@ public final class RecentUsage {
      *
      * @param silent the brokers that have not reported in time; null if the feature level allows no reports
      */
-    public record Reports(Map<BrokerId, UsageReport> received, @Nullable List<Integer> silent) {
+    public record Reports(
+            Map<BrokerId, UsageReport> received, @Nullable List<Integer> silent) {
         public Usage.@Nullable Disk disk(BrokerId broker) {
             UsageReport report = received.get(broker);
             return report == null ? null : report.disk();

@@ -92,7 +92,7 @@ public final class ReplicaMoves {
         if (moves.isEmpty()) {
             return watching();
         }
-        last = moves.get(moves.size() - 1).name();
+        last = moves.getLast().name();
         context.pipeToSelf(findCompleted(moves), (moved, failure) -> new Completed(moved == null ? List.of() : moved));
         return Behaviors.same();
     }

@@ -47,9 +47,10 @@ public final class TransferResponder {
     private static void onTransfer(ReplicaDirectory replicas, Transfer transfer) {
         List<CompletableFuture<Errors>> outcomes =
                 transfer.moves().stream().map(move -> transfer(replicas, move)).toList();
-        CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new)).thenRun(() -> transfer.replyTo()
-                .tell(new Transferred(
-                        outcomes.stream().map(CompletableFuture::join).toList())));
+        CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
+                .thenRun(() -> transfer.replyTo()
+                        .tell(new Transferred(
+                                outcomes.stream().map(CompletableFuture::join).toList())));
     }
 
     private static CompletableFuture<Errors> transfer(ReplicaDirectory replicas, Transfers.LeaderTransfer move) {

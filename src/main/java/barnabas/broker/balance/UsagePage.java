@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param next the last of them if another page follows, else null
  */
 record UsagePage(
-        Usage.@Nullable Disk disk, Map<TopicIdPartition, UsageReport.Led> partitions, @Nullable TopicIdPartition next) {
+        Usage.@Nullable Disk disk,
+        Map<TopicIdPartition, UsageReport.Led> partitions,
+        @Nullable TopicIdPartition next) {
 
     static final Comparator<TopicIdPartition> ORDER =
             Comparator.comparing(TopicIdPartition::topicId).thenComparingInt(TopicIdPartition::partition);

@@ -132,7 +132,7 @@ public final class MirrorBrokers {
                 }
                 if (part == null) {
                     part = new GroupOffsets(group.group(), group.isForShareGroup(), new ArrayList<>());
-                    messages.get(messages.size() - 1).add(part);
+                    messages.getLast().add(part);
                     chars += group.group().length();
                 }
                 part.offsets().add(offset);

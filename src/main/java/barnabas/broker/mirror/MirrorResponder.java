@@ -39,8 +39,10 @@ public record MirrorResponder(
     record Describe(String mirror, ActorRef<Report> replyTo) implements Command {}
 
     /** @param fileFault why this broker cannot use the source's file; null if it can */
-    record Report(List<PartitionReport> partitions, Findings findings, @Nullable String fileFault)
-            implements BrokerService.CompressedMessage {}
+    record Report(
+            List<PartitionReport> partitions,
+            Findings findings,
+            @Nullable String fileFault) implements BrokerService.CompressedMessage {}
 
     /** @param isFinal whether a planned promotion stores its offsets once more, after it has promoted the topics */
     record StoreOffsets(List<GroupOffsets> groups, boolean isFinal, ActorRef<Stored> replyTo) implements Command {}

@@ -123,10 +123,11 @@ final class MirrorSupervisor {
     }
 
     private static CompletionStage<RoundEnded> round(MirrorSync sync, SourceAdmin source, Set<Uuid> goneBefore) {
-        return sync.plan(source, goneBefore).thenCompose(plan -> sync.carryOut(plan)
-                .thenCompose(problems -> copyOffsets(sync, source, plan, problems))
-                .thenApply(findings ->
-                        new RoundEnded(findings, Set.copyOf(plan.gone().keySet()))));
+        return sync.plan(source, goneBefore)
+                .thenCompose(plan -> sync.carryOut(plan)
+                        .thenCompose(problems -> copyOffsets(sync, source, plan, problems))
+                        .thenApply(findings ->
+                                new RoundEnded(findings, Set.copyOf(plan.gone().keySet()))));
     }
 
     /** The offsets in a topic that the source has replaced are positions in another log. */

@@ -211,19 +211,23 @@ final class PartitionCopier {
 
     /** The fetcher has given up the partition. */
     void onFailed(Failure failure) {
-        if (failure.cause() instanceof LogTruncationException) {
-            stopFor("a new leader of the source lacks records below offset " + failure.offset() + " that were copied");
-        } else if (failure.cause() instanceof CorruptBatchException corrupt) {
-            stopIfRepeated(
-                    "the source's batch at offset " + failure.offset() + " cannot be copied: " + corrupt.getMessage());
-        } else if (failure.cause() instanceof OffsetOutOfRangeException) {
-            refusedOffset = failure.offset();
-            nextStart = new Start.AtTime(Locator.EARLIEST);
-            onTick();
-        } else {
-            lastError = failure.message();
-            notBeforeMs = loop.nowMs() + SourceFiles.PAUSE_MAX.toMillis();
-            fetchAgain();
+        switch (failure.cause()) {
+            case LogTruncationException _ ->
+                stopFor("a new leader of the source lacks records below offset " + failure.offset()
+                        + " that were copied");
+            case CorruptBatchException corrupt ->
+                stopIfRepeated("the source's batch at offset " + failure.offset() + " cannot be copied: "
+                        + corrupt.getMessage());
+            case OffsetOutOfRangeException _ -> {
+                refusedOffset = failure.offset();
+                nextStart = new Start.AtTime(Locator.EARLIEST);
+                onTick();
+            }
+            case null, default -> {
+                lastError = failure.message();
+                notBeforeMs = loop.nowMs() + SourceFiles.PAUSE_MAX.toMillis();
+                fetchAgain();
+            }
         }
     }
 

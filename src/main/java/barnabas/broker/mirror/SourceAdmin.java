@@ -154,11 +154,14 @@ final class SourceAdmin implements AutoCloseable {
                 .forEach(each -> asked.put(
                         new org.apache.kafka.common.TopicPartition(topic.name(), each.partition()),
                         OffsetSpec.latest())));
-        return admin.listOffsets(asked).all().toCompletionStage().thenApply(ends -> ends.entrySet().stream()
-                .collect(Collectors.toMap(
-                        end -> new TopicPartition(
-                                end.getKey().topic(), end.getKey().partition()),
-                        end -> end.getValue().offset())));
+        return admin.listOffsets(asked)
+                .all()
+                .toCompletionStage()
+                .thenApply(ends -> ends.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                end -> new TopicPartition(
+                                        end.getKey().topic(), end.getKey().partition()),
+                                end -> end.getValue().offset())));
     }
 
     /** Runs {@code work} with a client of its own. Never blocks. */

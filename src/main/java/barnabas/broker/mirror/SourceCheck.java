@@ -38,8 +38,11 @@ public record SourceCheck(MirrorParts parts) {
     }
 
     private CompletionStage<SourceTopics> describe(Source.Usable source, TopicSelection selection) {
-        return SourceAdmin.use(source, parts.blocking(), admin -> admin.describe(selection, Set.of())
-                        .thenCombine(admin.groupsInDetail(selection), SourceCheck::withPermittedGroups))
+        return SourceAdmin.use(
+                        source,
+                        parts.blocking(),
+                        admin -> admin.describe(selection, Set.of())
+                                .thenCombine(admin.groupsInDetail(selection), SourceCheck::withPermittedGroups))
                 .exceptionally(failure -> {
                     throw Stages.cause(failure) instanceof UnusableSourceException unusable
                             ? unusable

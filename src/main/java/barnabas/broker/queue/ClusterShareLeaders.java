@@ -46,8 +46,9 @@ public final class ClusterShareLeaders implements ShareLeaders {
         this.local = local;
         this.calls = requests.callsWithTimeout(TIMEOUT);
         this.redeliveries = requests.callsWithTimeout(REDELIVER_TIMEOUT);
-        requests.serve(RequestKind.SHARE_DROP, body -> dropHere(ShareRequestCodec.decodeDrop(body))
-                .thenApply(LinkFields::encode));
+        requests.serve(
+                RequestKind.SHARE_DROP,
+                body -> dropHere(ShareRequestCodec.decodeDrop(body)).thenApply(LinkFields::encode));
         requests.serve(RequestKind.SHARE_STATUS, body -> {
             ShareRequestCodec.Status status = ShareRequestCodec.decodeStatus(body);
             return local.status(status.group(), status.startOffsets())

@@ -93,28 +93,31 @@ final class GroupDriver {
     }
 
     void onResult(WorkResult result) {
-        if (result instanceof WorkResult.Opened opened) {
-            deliveries.onOpened(opened.request(), opened.answer());
-        } else if (result instanceof WorkResult.Saved saved) {
-            reports.onSaved(saved);
-            deliveries.onSaved(saved.request(), saved.error());
-        } else if (result instanceof WorkResult.LettersWritten letters) {
-            deliveries.onLettersWritten(
-                    letters.request(),
-                    letters.written().count(),
-                    letters.written().failure());
-        } else if (result instanceof WorkResult.Scanned scanned) {
-            reports.onScanned(scanned.request(), scanned.found(), settings);
-            deliveries.onScanned(scanned.request(), scanned.found());
-        } else if (result instanceof WorkResult.BatchesRead read) {
-            batches.put(read.request().ticket(), read.batches().bytes());
-            deliveries.onRead(read.request(), read.batches().found());
-        } else if (result instanceof WorkResult.LogChanged changed) {
-            host.endWatch(changed.partition());
-            deliveries.onLogChanged(changed.partition());
-        } else {
-            throw new IllegalStateException(
-                    "work of group=" + group + " has failed", ((WorkResult.Failed) result).bug());
+        switch (result) {
+            case WorkResult.Opened opened -> deliveries.onOpened(opened.request(), opened.answer());
+            case WorkResult.Saved saved -> {
+                reports.onSaved(saved);
+                deliveries.onSaved(saved.request(), saved.error());
+            }
+            case WorkResult.LettersWritten letters ->
+                deliveries.onLettersWritten(
+                        letters.request(),
+                        letters.written().count(),
+                        letters.written().failure());
+            case WorkResult.Scanned scanned -> {
+                reports.onScanned(scanned.request(), scanned.found(), settings);
+                deliveries.onScanned(scanned.request(), scanned.found());
+            }
+            case WorkResult.BatchesRead read -> {
+                batches.put(read.request().ticket(), read.batches().bytes());
+                deliveries.onRead(read.request(), read.batches().found());
+            }
+            case WorkResult.LogChanged changed -> {
+                host.endWatch(changed.partition());
+                deliveries.onLogChanged(changed.partition());
+            }
+            case WorkResult.Failed failed ->
+                throw new IllegalStateException("work of group=" + group + " has failed", failed.bug());
         }
     }
 

@@ -79,7 +79,7 @@ final class PartitionRead {
         } else {
             locked.forEach(range -> OffsetRange.append(inResponse, range.first(), range.last()));
         }
-        if (copy == null && locked.get(locked.size() - 1).last() == header.lastOffset()) {
+        if (copy == null && locked.getLast().last() == header.lastOffset()) {
             usedUp.add(header);
         }
         return true;

@@ -62,7 +62,7 @@ record QueueReports(String group, QueueContext context) {
                 .emit(event(EventKind.SHARE_RECORDS_DROPPED, dropped.partition(), cause)
                         .with("records", records.size())
                         .with("firstOffset", records.get(0).offset())
-                        .with("lastOffset", records.get(records.size() - 1).offset()));
+                        .with("lastOffset", records.getLast().offset()));
     }
 
     private static String describeOffsets(List<DeadRecord> records) {
@@ -75,12 +75,11 @@ record QueueReports(String group, QueueContext context) {
     }
 
     void onNotice(QueueStep.Notice notice) {
-        EventKind kind =
-                switch (notice.kind()) {
-                    case RECORDS_EXPIRED -> EventKind.SHARE_RECORDS_EXPIRED;
-                    case PARTITION_FULL -> EventKind.SHARE_PARTITION_FULL;
-                    case DEAD_LETTERS_BLOCKED -> EventKind.DEAD_LETTERS_BLOCKED;
-                };
+        EventKind kind = switch (notice.kind()) {
+            case RECORDS_EXPIRED -> EventKind.SHARE_RECORDS_EXPIRED;
+            case PARTITION_FULL -> EventKind.SHARE_PARTITION_FULL;
+            case DEAD_LETTERS_BLOCKED -> EventKind.DEAD_LETTERS_BLOCKED;
+        };
         context.events().emit(event(kind, notice.partition(), notice.cause()));
     }
 

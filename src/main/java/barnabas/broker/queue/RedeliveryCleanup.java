@@ -37,8 +37,9 @@ public final class RedeliveryCleanup {
         this.leaders = leaders;
         this.local = local;
         this.calls = requests.callsWithTimeout(TIMEOUT);
-        requests.serve(RequestKind.SHARE_GROUP_DELETED, body -> deleteHere(LinkFields.text(body))
-                .thenApply(LinkFields::encode));
+        requests.serve(
+                RequestKind.SHARE_GROUP_DELETED,
+                body -> deleteHere(LinkFields.text(body)).thenApply(LinkFields::encode));
     }
 
     /**

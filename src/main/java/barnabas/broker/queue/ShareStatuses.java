@@ -30,7 +30,11 @@ final class ShareStatuses {
 
     /** @param inMemory null if the share partition is not open here */
     private record LedPartition(
-            TopicIdPartition id, Replica replica, LogState log, long storedStart, @Nullable QueueStatus inMemory) {
+            TopicIdPartition id,
+            Replica replica,
+            LogState log,
+            long storedStart,
+            @Nullable QueueStatus inMemory) {
         long oldestOffset() {
             return Math.max(log.earliestOffset(), inMemory == null ? storedStart : inMemory.oldestOffset());
         }

@@ -132,8 +132,8 @@ public final class SchemaCache {
 
     private CompletionStage<Entry> read(int id, Duration patience) {
         return registry.ask(new SchemaRequest.GetSchema(id), patience, () -> {})
-                .thenApply(
-                        found -> put(id, new Entry(((SchemaResponse.FoundSchema) found).schema(), nanos.getAsLong())));
+                .thenApply(found ->
+                        put(id, new Entry(((SchemaResponse.FoundSchema) found).schema(), nanos.getAsLong())));
     }
 
     /** Call this after a permanent deletion, so that whoever has made it sees its effect. */

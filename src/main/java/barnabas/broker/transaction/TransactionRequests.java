@@ -84,16 +84,20 @@ public final class TransactionRequests implements TransactionCoordination {
         this.leaders = leaders;
         this.local = local;
         this.calls = new LinkCalls(self, links::ask, timeout);
-        links.registerHandler(RequestKind.TRANSACTION_JOIN.number(), body -> local.joins()
-                .apply(TransactionRequestCodec.joinRequest(body))
-                .thenApply(TransactionRequestCodec::encode));
+        links.registerHandler(
+                RequestKind.TRANSACTION_JOIN.number(),
+                body -> local.joins()
+                        .apply(TransactionRequestCodec.joinRequest(body))
+                        .thenApply(TransactionRequestCodec::encode));
         links.registerHandler(RequestKind.TRANSACTION_END.number(), body -> {
             TransactionRequestCodec.End end = TransactionRequestCodec.end(body);
             return local.ends().apply(end.partition(), end.request()).thenApply(LinkFields::encode);
         });
-        links.registerHandler(RequestKind.TRANSACTION_FIND.number(), body -> local.finds()
-                .apply(TransactionRequestCodec.openRequest(body))
-                .thenApply(TransactionRequestCodec::encode));
+        links.registerHandler(
+                RequestKind.TRANSACTION_FIND.number(),
+                body -> local.finds()
+                        .apply(TransactionRequestCodec.openRequest(body))
+                        .thenApply(TransactionRequestCodec::encode));
         links.addLeaderListener(this::onLeaderAnnounced);
     }
 

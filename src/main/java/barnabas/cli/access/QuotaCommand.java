@@ -31,7 +31,10 @@ public final class QuotaCommand extends CommandFamily {
 
     /** The quotas of one entity, as the commands show them. The name {@code *} stands for the default. */
     record Entry(
-            @Nullable String user, @Nullable String clientId, @Nullable String address, Map<String, Double> limits) {
+            @Nullable String user,
+            @Nullable String clientId,
+            @Nullable String address,
+            Map<String, Double> limits) {
         static Entry of(ClientQuotaEntity entity, Map<String, Double> limits) {
             return new Entry(
                     name(entity, ClientQuotaEntity.USER),

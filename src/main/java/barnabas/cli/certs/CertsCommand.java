@@ -109,8 +109,7 @@ public final class CertsCommand extends Subcommand {
                   barnabas.tls { certificate = "%s", key = "%s", ca = "%s" }
                   barnabas.kafka { protocol = SSL, client-certificates = required }
                   barnabas.security { exposed = refuse, super-users = ["User:CN=%s"] }
-                """
-                .formatted(
+                """.formatted(
                         id,
                         made.resolve("certificate.pem").toAbsolutePath(),
                         made.resolve("key.pem").toAbsolutePath(),

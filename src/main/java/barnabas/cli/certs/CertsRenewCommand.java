@@ -67,8 +67,7 @@ final class CertsRenewCommand extends Subcommand {
         }
         if (ofCa.add) {
             renewal.addCa(LocalDate.now(ZoneId.systemDefault()));
-            terminal.print(
-                    """
+            terminal.print("""
                     Created a new CA. ca.pem contains both, and so does the client.properties of each user.
                     1. Copy ca.pem to all brokers and client.properties to all clients. Brokers need no restart.
                     2. Run `barnabas certs renew`, and copy the new certificates. If a key has leaked, add --new-keys.
@@ -83,13 +82,11 @@ final class CertsRenewCommand extends Subcommand {
             for (String name : renewed) {
                 renewal.renewWithNewKey(name);
             }
-            terminal.print(
-                    """
+            terminal.print("""
                     Renewed %s with new keys.
                     Copy key.pem and certificate.pem to each broker, which needs no restart, and client.properties to the clients.
                     The former keys work until their certificates expire, or --remove-old-ca removes the CA that signed them.
-                    """
-                            .formatted(String.join(", ", renewed)));
+                    """.formatted(String.join(", ", renewed)));
         } else {
             List<String> renewed = chosen(renewal);
             for (String name : renewed) {

@@ -136,11 +136,12 @@ final class ClusterRecoverCommand extends Subcommand {
     }
 
     private void describeStore(RecoveryStore store) {
-        store.failure().ifPresent(cause -> terminal.err()
-                .println("The store cannot be listed or read, because " + Printable.of(cause)
-                        + ". So it is not known what it has of the lost records, and without a listing the new epochs may repeat"
-                        + " some in the store. Tiered partitions stop their uploads then. If you can, mend the"
-                        + " store first."));
+        store.failure()
+                .ifPresent(cause -> terminal.err()
+                        .println("The store cannot be listed or read, because " + Printable.of(cause)
+                                + ". So it is not known what it has of the lost records, and without a listing the new epochs may repeat"
+                                + " some in the store. Tiered partitions stop their uploads then. If you can, mend the"
+                                + " store first."));
         store.lostHistories().forEach(history -> terminal.err().println(describe(history)));
     }
 

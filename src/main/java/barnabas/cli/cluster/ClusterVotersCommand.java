@@ -90,7 +90,7 @@ final class ClusterVotersCommand extends CommandFamily {
     }
 
     /** Adds or removes one voter. */
-    private abstract static class Change extends Subcommand {
+    abstract static class Change extends Subcommand {
         private final String verb;
         private final String done;
 

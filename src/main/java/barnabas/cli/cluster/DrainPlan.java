@@ -81,7 +81,7 @@ final class DrainPlan {
         currentReplicas.forEach((partition, replicas) -> {
             if (replicas.size() > 1 && replicas.get(0) == drained) {
                 List<Integer> order = new ArrayList<>(replicas);
-                order.remove((Integer) drained);
+                order.removeIf(broker -> broker == drained);
                 order.add(drained);
                 last.put(partition, order);
             }
@@ -98,7 +98,7 @@ final class DrainPlan {
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         currentReplicas.forEach((partition, replicas) -> {
             List<Integer> order = new ArrayList<>(replicas);
-            order.remove((Integer) drained);
+            order.removeIf(broker -> broker == drained);
             int replacement = chooseReplacement(
                             order.stream().map(BrokerId::new).toList())
                     .value();

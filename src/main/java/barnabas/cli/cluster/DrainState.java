@@ -93,8 +93,9 @@ record DrainState(
     private record Partition(TopicPartition name, TopicPartitionInfo info) {}
 
     private Stream<Partition> partitions() {
-        return topics.stream().flatMap(topic -> topic.partitions().stream()
-                .map(info -> new Partition(new TopicPartition(topic.name(), info.partition()), info)));
+        return topics.stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(info -> new Partition(new TopicPartition(topic.name(), info.partition()), info)));
     }
 
     private Stream<Partition> onBroker() {

@@ -95,7 +95,7 @@ final class ReassigningDrain {
             while (!waiting.isEmpty() || moving > 0) {
                 Map<TopicPartition, List<Integer>> next = new HashMap<>();
                 while (!waiting.isEmpty() && moving + next.size() < MOVES_AT_ONCE) {
-                    var one = waiting.remove(waiting.size() - 1);
+                    var one = waiting.removeLast();
                     next.put(one.getKey(), one.getValue());
                     ours.add(one.getKey());
                 }

@@ -53,7 +53,8 @@ record ReplicaSizes(Map<Integer, Map<TopicPartition, Long>> byBroker) {
 
     /** The replicas that each broker has open. */
     Map<Integer, Set<TopicPartition>> openReplicas() {
-        return byBroker.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, broker -> broker.getValue()
-                .keySet()));
+        return byBroker.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, broker -> broker.getValue().keySet()));
     }
 }

@@ -66,7 +66,7 @@ public final class EventLines {
     private static String took(Event event) {
         return switch (event.kind()) {
             case LEADER_RESIGNED -> ", having led for " + Durations.rounded(event.tookMs());
-                // This is how long the controller took to commit its record, and not how long the move took.
+            // This is how long the controller took to commit its record, and not how long the move took.
             case REPLICAS_MOVED -> "";
             case REQUEST_REFUSED,
                     CONNECTION_REFUSED,
@@ -86,19 +86,19 @@ public final class EventLines {
     private static String summary(Event event, Map<String, String> details) {
         return switch (event.kind()) {
             case LEADER_ELECTED -> "leads in epoch " + removeDetail(details, "epoch");
-            case LEADER_CHANGED -> "follows broker " + removeDetail(details, "leader") + " in epoch "
-                    + removeDetail(details, "epoch");
+            case LEADER_CHANGED ->
+                "follows broker " + removeDetail(details, "leader") + " in epoch " + removeDetail(details, "epoch");
             case LEADER_RESIGNED -> "no longer leads in epoch " + removeDetail(details, "epoch");
             case ELECTION_LOST -> "lost an election";
             case TRANSFER_FAILED -> "is still the leader";
-            case VOTERS_CHANGED -> "voters are " + removeDetail(details, "to") + ", were "
-                    + removeDetail(details, "from");
-            case IN_SYNC_CHANGED -> "in sync are " + removeDetail(details, "to") + ", were "
-                    + removeDetail(details, "from");
+            case VOTERS_CHANGED ->
+                "voters are " + removeDetail(details, "to") + ", were " + removeDetail(details, "from");
+            case IN_SYNC_CHANGED ->
+                "in sync are " + removeDetail(details, "to") + ", were " + removeDetail(details, "from");
             case REPLICA_OFFLINE -> "its replica is offline";
             case REPLICA_ONLINE -> "its replica is online again";
-            case LOG_CUT -> "truncated its log from " + removeDetail(details, "from") + " to "
-                    + removeDetail(details, "to");
+            case LOG_CUT ->
+                "truncated its log from " + removeDetail(details, "from") + " to " + removeDetail(details, "to");
             case LOG_DAMAGED -> "cannot read a part of its log";
             case LOG_REPLACED -> "copies its log again from offset " + removeDetail(details, "at");
             case BROKER_STARTED -> "serves at " + removeDetail(details, "address");
@@ -107,8 +107,8 @@ public final class EventLines {
             case BROKER_DOUBTED -> "cannot reach " + removeDetail(details, "of");
             case BROKER_BACK -> "reaches " + removeDetail(details, "of") + " again";
             case BROKER_LEFT -> "sees " + removeDetail(details, "of") + " leave";
-            case FEATURE_LEVEL_RAISED -> "raised the feature level from " + removeDetail(details, "from") + " to "
-                    + removeDetail(details, "to");
+            case FEATURE_LEVEL_RAISED ->
+                "raised the feature level from " + removeDetail(details, "from") + " to " + removeDetail(details, "to");
             case BROKER_REGISTERED -> "registered broker " + removeDetail(details, "registered");
             case REBALANCE -> "has generation " + removeDetail(details, "generation");
             case TRANSACTION_TIMED_OUT -> "aborted transaction " + removeDetail(details, "transactionalId");
@@ -116,14 +116,14 @@ public final class EventLines {
             case SHARE_RECORDS_EXPIRED -> "lost records" + times(details);
             case SHARE_PARTITION_FULL -> "was full" + times(details);
             case DEAD_LETTERS_BLOCKED -> "failed to write dead letters" + times(details);
-            case SHARE_RECORDS_DROPPED -> "dropped " + removeDetail(details, "records")
-                    + " records without dead letters";
+            case SHARE_RECORDS_DROPPED ->
+                "dropped " + removeDetail(details, "records") + " records without dead letters";
             case SHARE_DELAY_SUSPECT -> "found a suspect delay" + times(details);
             case DEAD_LETTER_COPY_OMITTED -> "wrote a dead letter without its copy" + times(details);
             case CONFIG_CHANGED -> "has new settings (" + removeDetail(details, "keys") + ")";
             case REPLICAS_MOVED -> replicasMoved(details);
-            case LEADER_MOVED -> "its leadership has moved" + from("broker ", details) + " to broker "
-                    + removeDetail(details, "to");
+            case LEADER_MOVED ->
+                "its leadership has moved" + from("broker ", details) + " to broker " + removeDetail(details, "to");
             case BALANCE_PLANNED -> "plans " + removeDetail(details, "moves") + " moves to even out loads";
             case RECORDS_DELETED -> "deleted the records before offset " + removeDetail(details, "before");
             case OFFSETS_RESET -> "set the offsets to " + removeDetail(details, "offsets");

@@ -76,7 +76,8 @@ public class ManagementAddress {
      *
      * @param error a sentence, or null if the request succeeded
      */
-    public record Answer(int status, JsonNode body, @Nullable String error) {
+    public record Answer(
+            int status, JsonNode body, @Nullable String error) {
         /**
          * The body as one of the records in which the management port defines it.
          *

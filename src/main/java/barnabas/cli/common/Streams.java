@@ -28,8 +28,7 @@ public final class Streams implements AutoCloseable {
      * Turns off what Akka offers for long-running services, because it would slow down the start. A quota slows a
      * command down, and does not make it fail. A missing topic does.
      */
-    private static final Config SYSTEM_CONFIG = ConfigFactory.parseString(
-            """
+    private static final Config SYSTEM_CONFIG = ConfigFactory.parseString("""
             akka {
               actor.provider = local
               loggers = []

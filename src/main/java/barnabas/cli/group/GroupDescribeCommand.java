@@ -49,7 +49,7 @@ final class GroupDescribeCommand extends KafkaCommand {
 
         private static List<String> names(Set<TopicPartition> partitions) {
             return partitions.stream()
-                    .sorted(Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition))
+                    .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                     .map(TopicPartition::toString)
                     .toList();
         }

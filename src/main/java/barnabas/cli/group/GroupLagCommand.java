@@ -38,7 +38,13 @@ final class GroupLagCommand extends KafkaCommand {
      * One partition in JSON. {@code committed} is -1 if the group has no commit, and all records count then.
      * {@code seconds} is null if the record did not arrive in time.
      */
-    record Entry(String topic, int partition, long committed, long end, long records, @Nullable Double seconds) {}
+    record Entry(
+            String topic,
+            int partition,
+            long committed,
+            long end,
+            long records,
+            @Nullable Double seconds) {}
 
     @Parameters(paramLabel = "GROUP", description = "The name of the group")
     private String group = "";
@@ -113,7 +119,7 @@ final class GroupLagCommand extends KafkaCommand {
                     Math.max(0, end - offset),
                     ages.get(partition)));
         });
-        entries.sort(Comparator.comparing(Entry::topic).thenComparing(Entry::partition));
+        entries.sort(Comparator.comparing(Entry::topic).thenComparingInt(Entry::partition));
         return entries;
     }
 

@@ -152,7 +152,7 @@ final class GroupSeekCommand extends KafkaCommand {
             return before.keySet();
         }
         Set<TopicPartition> partitions =
-                new TreeSet<>(Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition));
+                new TreeSet<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         for (TopicDescription topic :
                 admin.describeTopics(topics).allTopicNames().get().values()) {
             for (TopicPartitionInfo partition : topic.partitions()) {
@@ -178,7 +178,7 @@ final class GroupSeekCommand extends KafkaCommand {
                         entry.getKey().partition(),
                         before.get(entry.getKey()),
                         entry.getValue()))
-                .sorted(Comparator.comparing(Entry::topic).thenComparing(Entry::partition))
+                .sorted(Comparator.comparing(Entry::topic).thenComparingInt(Entry::partition))
                 .toList();
     }
 

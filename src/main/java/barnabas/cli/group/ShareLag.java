@@ -86,7 +86,7 @@ record ShareLag(List<Entry> entries, @Nullable String note) {
         details.values().forEach(detail -> entries.add(Entry.of(detail)));
         offsets.keySet().removeAll(details.keySet());
         offsets.forEach((partition, offset) -> entries.add(Entry.of(partition, offset)));
-        entries.sort(Comparator.comparing(Entry::topic).thenComparing(Entry::partition));
+        entries.sort(Comparator.comparing(Entry::topic).thenComparingInt(Entry::partition));
         return new ShareLag(entries, note);
     }
 
@@ -140,8 +140,9 @@ record ShareLag(List<Entry> entries, @Nullable String note) {
                     states == null ? "-" : states.waiting(),
                     states == null ? "-" : states.delayed(),
                     states == null ? "-" : states.dead());
-            entry.problems().forEach(problem -> problems.computeIfAbsent(problem, first -> new ArrayList<>())
-                    .add(entry.topic() + "-" + entry.partition()));
+            entry.problems()
+                    .forEach(problem -> problems.computeIfAbsent(problem, first -> new ArrayList<>())
+                            .add(entry.topic() + "-" + entry.partition()));
         }
         StringBuilder text = new StringBuilder(table.toString());
         problems.forEach((problem, partitions) -> text.append(partitions.get(0))

@@ -19,8 +19,7 @@ final class PromotionText {
             "schemas: copy them with `barnabas schema import`",
             "the settings of groups, and each topic's min.insync.replicas and flush settings");
 
-    private static final String FORCED =
-            """
+    private static final String FORCED = """
             This is the last known state. Records that were not copied stay at the source.
             Open transactions are aborted. One that was just being committed can be committed in one partition, and aborted in another.
             Groups continue at the offsets that were copied last, so they can read some records again.

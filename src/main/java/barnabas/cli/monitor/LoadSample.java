@@ -38,7 +38,11 @@ record LoadSample(List<Broker> brokers, List<Integer> silent) {
     record Topic(long recordsIn, long bytesIn, long bytesOut) {}
 
     /** @param lag in records, null if unknown */
-    record Group(String name, String state, int members, @Nullable Long lag) {}
+    record Group(
+            String name,
+            String state,
+            int members,
+            @Nullable Long lag) {}
 
     static LoadSample parse(JsonNode load) {
         return new LoadSample(

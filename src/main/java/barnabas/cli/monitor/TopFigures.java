@@ -45,7 +45,11 @@ record TopFigures(List<Broker> brokers, List<Topic> topics, List<Group> groups, 
     }
 
     /** @param lag in records, null if unknown */
-    record Group(String name, String state, int members, @Nullable Long lag) {}
+    record Group(
+            String name,
+            String state,
+            int members,
+            @Nullable Long lag) {}
 
     /**
      * Compares two samples. Rates are 0 for a broker or topic that is missing in one of them, and for a broker that

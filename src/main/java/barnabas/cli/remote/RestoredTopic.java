@@ -91,9 +91,10 @@ final class RestoredTopic implements AutoCloseable {
                     .partitions();
             Config settings = Objects.requireNonNull(
                     admin.describeConfigs(List.of(resource)).all().get().get(resource));
-            boolean isUnfinished = WHILE_RESTORING.entrySet().stream().allMatch(each -> settings.entries().stream()
-                    .anyMatch(entry -> entry.name().equals(each.getKey())
-                            && each.getValue().equals(entry.value())));
+            boolean isUnfinished = WHILE_RESTORING.entrySet().stream()
+                    .allMatch(each -> settings.entries().stream()
+                            .anyMatch(entry -> entry.name().equals(each.getKey())
+                                    && each.getValue().equals(entry.value())));
             if (!isUnfinished || existing.size() != partitions) {
                 throw CommandFailure.failed("Nothing was restored: the topic '" + name
                         + "' is not an interrupted restore with " + partitions + " partitions.");

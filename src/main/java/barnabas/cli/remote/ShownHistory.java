@@ -12,7 +12,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param newest the time of its newest record, or null
  */
-record ShownHistory(int partition, int history, int histories, long start, long end, @Nullable String newest) {
+record ShownHistory(
+        int partition,
+        int history,
+        int histories,
+        long start,
+        long end,
+        @Nullable String newest) {
 
     /** The histories of the partitions that have more than one. */
     static List<ShownHistory> allOf(List<StoredPartition> partitions) {

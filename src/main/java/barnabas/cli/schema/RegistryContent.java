@@ -22,7 +22,11 @@ record RegistryContent(int format, int maxId, ObjectNode config, List<Subject> s
      * @param mode its own mode; null if it has none
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Subject(String name, @Nullable ObjectNode config, @Nullable String mode, List<Version> versions) {}
+    record Subject(
+            String name,
+            @Nullable ObjectNode config,
+            @Nullable String mode,
+            List<Version> versions) {}
 
     /** @param content the schema with its type, references, metadata and rules, as a registration takes them */
     record Version(int version, int id, boolean deleted, ObjectNode content) {

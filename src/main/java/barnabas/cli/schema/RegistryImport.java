@@ -37,8 +37,9 @@ final class RegistryImport {
     RegistryImport(RegistryClient target, RegistryContent source) {
         this.target = target;
         this.source = source;
-        source.subjects().forEach(subject -> subject.versions()
-                .forEach(version -> versions.put(new Key(subject.name(), version.version()), version)));
+        source.subjects()
+                .forEach(subject -> subject.versions()
+                        .forEach(version -> versions.put(new Key(subject.name(), version.version()), version)));
     }
 
     /** One sentence for each thing that was not copied, or that differs afterwards. */

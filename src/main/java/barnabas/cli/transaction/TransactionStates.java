@@ -49,7 +49,7 @@ final class TransactionStates {
                             : null,
                     found.topicPartitions().stream()
                             .sorted(Comparator.comparing(TopicPartition::topic)
-                                    .thenComparing(TopicPartition::partition))
+                                    .thenComparingInt(TopicPartition::partition))
                             .map(TopicPartition::toString)
                             .toList());
         }

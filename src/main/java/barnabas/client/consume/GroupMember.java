@@ -137,25 +137,18 @@ final class GroupMember {
             return Step.waiting(heartbeatMs);
         }
         Errors error = Errors.forCode(response.errorCode());
-        switch (error) {
-            case NONE -> {
-                return onAccepted(response);
-            }
-            case FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID -> {
-                return onFenced();
-            }
+        return switch (error) {
+            case NONE -> onAccepted(response);
+            case FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID -> onFenced();
             case COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, REQUEST_TIMED_OUT -> {
                 onHeartbeatLost();
-                return Step.waiting(heartbeatMs);
+                yield Step.waiting(heartbeatMs);
             }
-            case UNRELEASED_INSTANCE_ID -> {
+            case UNRELEASED_INSTANCE_ID ->
                 // The coordinator still takes the previous instance for alive. Its session will end.
-                return Step.waiting(heartbeatMs);
-            }
-            default -> {
-                return new Step(Set.copyOf(owned), Set.of(), Set.of(), heartbeatMs, error);
-            }
-        }
+                Step.waiting(heartbeatMs);
+            default -> new Step(Set.copyOf(owned), Set.of(), Set.of(), heartbeatMs, error);
+        };
     }
 
     private Step onAccepted(ConsumerGroupHeartbeatResponseData response) {

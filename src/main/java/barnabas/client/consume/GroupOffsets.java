@@ -164,27 +164,29 @@ final class GroupOffsets {
         Errors[] error = {Errors.NONE};
         if (version < FETCH_BATCHED_VERSION) {
             error[0] = Errors.forCode(response.errorCode());
-            response.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> collectOffset(
-                            new TopicPartition(topic.name(), each.partitionIndex()),
-                            each.errorCode(),
-                            each.committedOffset(),
-                            each.committedLeaderEpoch(),
-                            each.metadata(),
-                            offsets,
-                            error)));
+            response.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> collectOffset(
+                                    new TopicPartition(topic.name(), each.partitionIndex()),
+                                    each.errorCode(),
+                                    each.committedOffset(),
+                                    each.committedLeaderEpoch(),
+                                    each.metadata(),
+                                    offsets,
+                                    error)));
         } else {
             OffsetFetchResponseGroup group = response.groups().get(0);
             error[0] = Errors.forCode(group.errorCode());
-            group.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> collectOffset(
-                            new TopicPartition(topic.name(), each.partitionIndex()),
-                            each.errorCode(),
-                            each.committedOffset(),
-                            each.committedLeaderEpoch(),
-                            each.metadata(),
-                            offsets,
-                            error)));
+            group.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> collectOffset(
+                                    new TopicPartition(topic.name(), each.partitionIndex()),
+                                    each.errorCode(),
+                                    each.committedOffset(),
+                                    each.committedLeaderEpoch(),
+                                    each.metadata(),
+                                    offsets,
+                                    error)));
         }
         then.accept(error[0], offsets);
     }

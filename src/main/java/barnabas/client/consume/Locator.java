@@ -108,14 +108,16 @@ public final class Locator {
                             @Override
                             public void on(ApiMessage response, short version) {
                                 Map<TopicPartition, Found> found = new HashMap<>();
-                                ((ListOffsetsResponseData) response).topics().forEach(topic -> topic.partitions()
-                                        .forEach(each -> found.put(
-                                                new TopicPartition(topic.name(), each.partitionIndex()),
-                                                new Found(
-                                                        Errors.forCode(each.errorCode()),
-                                                        each.offset(),
-                                                        each.timestamp(),
-                                                        each.leaderEpoch()))));
+                                ((ListOffsetsResponseData) response)
+                                        .topics()
+                                        .forEach(topic -> topic.partitions()
+                                                .forEach(each -> found.put(
+                                                        new TopicPartition(topic.name(), each.partitionIndex()),
+                                                        new Found(
+                                                                Errors.forCode(each.errorCode()),
+                                                                each.offset(),
+                                                                each.timestamp(),
+                                                                each.leaderEpoch()))));
                                 notifyListener(asked, found, listener);
                             }
 

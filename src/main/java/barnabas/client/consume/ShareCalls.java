@@ -42,8 +42,9 @@ record ShareCalls(String groupId, String memberId) {
                     index -> KafkaClients.add(topic.partitions(), new FetchPartition().setPartitionIndex(index)));
             KafkaClients.add(request.topics(), topic);
         });
-        difference(had, wanted).forEach((id, partitions) -> request.forgottenTopicsData()
-                .add(new ForgottenTopic().setTopicId(id).setPartitions(partitions)));
+        difference(had, wanted)
+                .forEach((id, partitions) -> request.forgottenTopicsData()
+                        .add(new ForgottenTopic().setTopicId(id).setPartitions(partitions)));
         return request;
     }
 

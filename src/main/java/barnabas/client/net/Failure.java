@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param cause usually Kafka's own exception
  */
 public record Failure(
-        Remedy remedy, String message, @Nullable TopicPartition partition, long offset, @Nullable Throwable cause) {
+        Remedy remedy,
+        String message,
+        @Nullable TopicPartition partition,
+        long offset,
+        @Nullable Throwable cause) {
     /** What the caller may do. */
     public enum Remedy {
         /** Nothing was done. The same operation may succeed later. */

@@ -21,10 +21,10 @@ public enum Reaction {
     public static Reaction to(ApiKeys api, Errors error) {
         return switch (error) {
             case NONE -> CONTINUE;
-                // A partition leader cannot tell why the epoch is old. The response to the abort will.
+            // A partition leader cannot tell why the epoch is old. The response to the abort will.
             case INVALID_PRODUCER_EPOCH -> api == ApiKeys.PRODUCE ? ABORT : FENCED;
             case PRODUCER_FENCED -> FENCED;
-                // The member has just got another epoch. The next attempt will contain it.
+            // The member has just got another epoch. The next attempt will contain it.
             case ILLEGAL_GENERATION, STALE_MEMBER_EPOCH -> REPEAT;
             case TRANSACTION_ABORTABLE,
                     INVALID_TXN_STATE,

@@ -196,7 +196,7 @@ public final class TransactionSession implements WriteGate {
         if (by.addsImplicitly() || left.isEmpty()) {
             then.run();
         } else {
-            String group = left.remove(left.size() - 1).groupId();
+            String group = left.removeLast().groupId();
             requests.addGroup(
                     by,
                     group,

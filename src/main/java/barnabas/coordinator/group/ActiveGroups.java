@@ -237,9 +237,10 @@ public final class ActiveGroups implements StateMachine<GroupInput, Object, Writ
     private void markerAppended(AppendQueue.End end, Errors error) {
         queue.done(end);
         switch (error) {
-            case NONE -> carryOut(groups.transactionEnded(
-                    end.request().producerId(), end.request().commit(), runtime.nowMs()));
-                // Nothing was written, or the epoch of this leader has ended.
+            case NONE ->
+                carryOut(groups.transactionEnded(
+                        end.request().producerId(), end.request().commit(), runtime.nowMs()));
+            // Nothing was written, or the epoch of this leader has ended.
             case NOT_LEADER_OR_FOLLOWER, TRANSACTION_COORDINATOR_FENCED, INVALID_PRODUCER_EPOCH -> {}
             default -> {
                 // The marker may be in the log, or get there. The sender tries again.

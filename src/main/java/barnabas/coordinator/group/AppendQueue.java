@@ -28,7 +28,7 @@ final class AppendQueue implements WriteQueue<Write> {
     /** Kafka's coordinators write all transactional batches with this sequence. */
     private static final int SEQUENCE = 0;
 
-    private sealed interface Waiting {}
+    sealed interface Waiting {}
 
     private record Records(EncodedWrite<Write> encoded) implements Waiting {
         @Nullable TransactionalProducer producer() {

@@ -67,56 +67,41 @@ final class ConsumerGroupRecordCodec {
     }
 
     static Kind kind(ConsumerGroupRecord record) {
-        if (record instanceof EpochBumped) {
-            return Kind.GROUP;
-        } else if (record instanceof MemberSubscribed) {
-            return Kind.MEMBER;
-        } else if (record instanceof AssignmentComputed) {
-            return Kind.ASSIGNMENT;
-        } else if (record instanceof MemberTargeted) {
-            return Kind.TARGET;
-        } else if (record instanceof MemberReconciled) {
-            return Kind.CURRENT;
-        } else if (record instanceof RegexResolved) {
-            return Kind.REGEX;
-        } else if (record instanceof Forgotten forgotten) {
-            return forgotten.kind();
-        }
-        throw new IllegalStateException("record=" + record + " is not known");
+        return switch (record) {
+            case EpochBumped _ -> Kind.GROUP;
+            case MemberSubscribed _ -> Kind.MEMBER;
+            case AssignmentComputed _ -> Kind.ASSIGNMENT;
+            case MemberTargeted _ -> Kind.TARGET;
+            case MemberReconciled _ -> Kind.CURRENT;
+            case RegexResolved _ -> Kind.REGEX;
+            case Forgotten forgotten -> forgotten.kind();
+        };
     }
 
     /** The member or the regular expression in the key. Empty if there is none. */
     static String name(ConsumerGroupRecord record) {
-        if (record instanceof MemberSubscribed subscribed) {
-            return subscribed.member().id();
-        } else if (record instanceof MemberTargeted targeted) {
-            return targeted.memberId();
-        } else if (record instanceof MemberReconciled reconciled) {
-            return reconciled.memberId();
-        } else if (record instanceof RegexResolved resolved) {
-            return resolved.regex();
-        } else if (record instanceof Forgotten forgotten) {
-            return forgotten.key();
-        }
-        return "";
+        return switch (record) {
+            case MemberSubscribed subscribed -> subscribed.member().id();
+            case MemberTargeted targeted -> targeted.memberId();
+            case MemberReconciled reconciled -> reconciled.memberId();
+            case RegexResolved resolved -> resolved.regex();
+            case Forgotten forgotten -> forgotten.key();
+            default -> "";
+        };
     }
 
     private static ApiMessage keyOf(String group, Kind kind, String name) {
         return switch (kind) {
             case GROUP -> new ConsumerGroupMetadataKey().setGroupId(group);
-            case MEMBER -> new ConsumerGroupMemberMetadataKey()
-                    .setGroupId(group)
-                    .setMemberId(name);
+            case MEMBER ->
+                new ConsumerGroupMemberMetadataKey().setGroupId(group).setMemberId(name);
             case ASSIGNMENT -> new ConsumerGroupTargetAssignmentMetadataKey().setGroupId(group);
-            case TARGET -> new ConsumerGroupTargetAssignmentMemberKey()
-                    .setGroupId(group)
-                    .setMemberId(name);
-            case CURRENT -> new ConsumerGroupCurrentMemberAssignmentKey()
-                    .setGroupId(group)
-                    .setMemberId(name);
-            case REGEX -> new ConsumerGroupRegularExpressionKey()
-                    .setGroupId(group)
-                    .setRegularExpression(name);
+            case TARGET ->
+                new ConsumerGroupTargetAssignmentMemberKey().setGroupId(group).setMemberId(name);
+            case CURRENT ->
+                new ConsumerGroupCurrentMemberAssignmentKey().setGroupId(group).setMemberId(name);
+            case REGEX ->
+                new ConsumerGroupRegularExpressionKey().setGroupId(group).setRegularExpression(name);
         };
     }
 
@@ -126,29 +111,28 @@ final class ConsumerGroupRecordCodec {
     }
 
     private static @Nullable ApiMessage valueOf(ConsumerGroupRecord record) {
-        if (record instanceof EpochBumped bumped) {
-            return new ConsumerGroupMetadataValue().setEpoch(bumped.epoch()).setMetadataHash(bumped.metadataHash());
-        } else if (record instanceof MemberSubscribed subscribed) {
-            return valueOf(subscribed.member());
-        } else if (record instanceof AssignmentComputed computed) {
-            return new ConsumerGroupTargetAssignmentMetadataValue()
-                    .setAssignmentEpoch(computed.epoch())
-                    .setAssignmentTimestamp(computed.atMs());
-        } else if (record instanceof MemberTargeted targeted) {
-            return new ConsumerGroupTargetAssignmentMemberValue()
-                    .setTopicPartitions(TopicIdPartition.byTopic(
-                            targeted.partitions(),
-                            (topic, numbers) -> new ConsumerGroupTargetAssignmentMemberValue.TopicPartition()
-                                    .setTopicId(topic)
-                                    .setPartitions(numbers)));
-        } else if (record instanceof MemberReconciled reconciled) {
-            return valueOf(reconciled.assignment());
-        } else if (record instanceof RegexResolved resolved) {
-            return new ConsumerGroupRegularExpressionValue()
-                    .setTopics(resolved.topics().stream().sorted().toList())
-                    .setTimestamp(resolved.atMs());
-        }
-        return null;
+        return switch (record) {
+            case EpochBumped bumped ->
+                new ConsumerGroupMetadataValue().setEpoch(bumped.epoch()).setMetadataHash(bumped.metadataHash());
+            case MemberSubscribed subscribed -> valueOf(subscribed.member());
+            case AssignmentComputed computed ->
+                new ConsumerGroupTargetAssignmentMetadataValue()
+                        .setAssignmentEpoch(computed.epoch())
+                        .setAssignmentTimestamp(computed.atMs());
+            case MemberTargeted targeted ->
+                new ConsumerGroupTargetAssignmentMemberValue()
+                        .setTopicPartitions(TopicIdPartition.byTopic(
+                                targeted.partitions(),
+                                (topic, numbers) -> new ConsumerGroupTargetAssignmentMemberValue.TopicPartition()
+                                        .setTopicId(topic)
+                                        .setPartitions(numbers)));
+            case MemberReconciled reconciled -> valueOf(reconciled.assignment());
+            case RegexResolved resolved ->
+                new ConsumerGroupRegularExpressionValue()
+                        .setTopics(resolved.topics().stream().sorted().toList())
+                        .setTimestamp(resolved.atMs());
+            default -> null;
+        };
     }
 
     private static ApiMessage valueOf(ConsumerMember member) {
@@ -190,12 +174,15 @@ final class ConsumerGroupRecordCodec {
     }
 
     private static List<TopicPartitions> withEpochs(Map<TopicIdPartition, Integer> partitions) {
-        return TopicIdPartition.byTopic(partitions.keySet(), (topic, numbers) -> new TopicPartitions()
-                .setTopicId(topic)
-                .setPartitions(numbers)
-                .setAssignmentEpochs(numbers.stream()
-                        .map(number -> Objects.requireNonNull(partitions.get(new TopicIdPartition(topic, number))))
-                        .toList()));
+        return TopicIdPartition.byTopic(
+                partitions.keySet(),
+                (topic, numbers) -> new TopicPartitions()
+                        .setTopicId(topic)
+                        .setPartitions(numbers)
+                        .setAssignmentEpochs(numbers.stream()
+                                .map(number ->
+                                        Objects.requireNonNull(partitions.get(new TopicIdPartition(topic, number))))
+                                .toList()));
     }
 
     // Decoding
@@ -274,8 +261,9 @@ final class ConsumerGroupRecordCodec {
         ConsumerGroupTargetAssignmentMemberValue value =
                 VersionedValues.read(new ConsumerGroupTargetAssignmentMemberValue(), bytes);
         Set<TopicIdPartition> partitions = new HashSet<>();
-        value.topicPartitions().forEach(topic -> topic.partitions()
-                .forEach(number -> partitions.add(new TopicIdPartition(topic.topicId(), number))));
+        value.topicPartitions()
+                .forEach(topic -> topic.partitions()
+                        .forEach(number -> partitions.add(new TopicIdPartition(topic.topicId(), number))));
         return new MemberTargeted(key.groupId(), key.memberId(), partitions);
     }
 
@@ -286,13 +274,12 @@ final class ConsumerGroupRecordCodec {
         }
         ConsumerGroupCurrentMemberAssignmentValue value =
                 VersionedValues.read(new ConsumerGroupCurrentMemberAssignmentValue(), bytes);
-        State state =
-                switch (value.state()) {
-                    case STABLE -> State.STABLE;
-                    case UNREVOKED -> State.UNREVOKED_PARTITIONS;
-                    case UNRELEASED -> State.UNRELEASED_PARTITIONS;
-                    default -> throw new IllegalStateException("state=" + value.state() + " of a member is not known");
-                };
+        State state = switch (value.state()) {
+            case STABLE -> State.STABLE;
+            case UNREVOKED -> State.UNREVOKED_PARTITIONS;
+            case UNRELEASED -> State.UNRELEASED_PARTITIONS;
+            default -> throw new IllegalStateException("state=" + value.state() + " of a member is not known");
+        };
         return new MemberReconciled(
                 key.groupId(),
                 key.memberId(),

@@ -29,6 +29,7 @@ final class ImageTopics implements Topics {
             this.images = images;
         }
 
+        @SuppressWarnings("ReferenceEquality") // Images are immutable, and large.
         Topics get() {
             MetadataImage image = images.get();
             MetadataImage before = latest.image;

@@ -109,10 +109,10 @@ final class OffsetTransactions {
     private static Errors forClient(Errors error) {
         return switch (error) {
             case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
-                // These are about the coordinator of the transaction. The client would look for that of the group. With
-                // this error, all clients try again here.
-            case COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, CONCURRENT_TRANSACTIONS, REQUEST_TIMED_OUT -> Errors
-                    .COORDINATOR_LOAD_IN_PROGRESS;
+            // These are about the coordinator of the transaction. The client would look for that of the group. With
+            // this error, all clients try again here.
+            case COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, CONCURRENT_TRANSACTIONS, REQUEST_TIMED_OUT ->
+                Errors.COORDINATOR_LOAD_IN_PROGRESS;
             default -> error;
         };
     }

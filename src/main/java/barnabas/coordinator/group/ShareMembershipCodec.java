@@ -47,21 +47,16 @@ final class ShareMembershipCodec {
     static ByteBuffer key(ConsumerGroupRecord record) {
         String group = record.group();
         String member = ConsumerGroupRecordCodec.name(record);
-        ApiMessage key =
-                switch (ConsumerGroupRecordCodec.kind(record)) {
-                    case GROUP -> new ShareGroupMetadataKey().setGroupId(group);
-                    case MEMBER -> new ShareGroupMemberMetadataKey()
-                            .setGroupId(group)
-                            .setMemberId(member);
-                    case ASSIGNMENT -> new ShareGroupTargetAssignmentMetadataKey().setGroupId(group);
-                    case TARGET -> new ShareGroupTargetAssignmentMemberKey()
-                            .setGroupId(group)
-                            .setMemberId(member);
-                    case CURRENT -> new ShareGroupCurrentMemberAssignmentKey()
-                            .setGroupId(group)
-                            .setMemberId(member);
-                    case REGEX -> throw new IllegalStateException("share group=" + group + " has a regular expression");
-                };
+        ApiMessage key = switch (ConsumerGroupRecordCodec.kind(record)) {
+            case GROUP -> new ShareGroupMetadataKey().setGroupId(group);
+            case MEMBER -> new ShareGroupMemberMetadataKey().setGroupId(group).setMemberId(member);
+            case ASSIGNMENT -> new ShareGroupTargetAssignmentMetadataKey().setGroupId(group);
+            case TARGET ->
+                new ShareGroupTargetAssignmentMemberKey().setGroupId(group).setMemberId(member);
+            case CURRENT ->
+                new ShareGroupCurrentMemberAssignmentKey().setGroupId(group).setMemberId(member);
+            case REGEX -> throw new IllegalStateException("share group=" + group + " has a regular expression");
+        };
         return MessageUtil.toCoordinatorTypePrefixedByteBuffer(key);
     }
 
@@ -71,39 +66,43 @@ final class ShareMembershipCodec {
     }
 
     private static @Nullable ApiMessage valueOf(ConsumerGroupRecord record) {
-        if (record instanceof EpochBumped bumped) {
-            return new ShareGroupMetadataValue().setEpoch(bumped.epoch()).setMetadataHash(bumped.metadataHash());
-        } else if (record instanceof MemberSubscribed subscribed) {
-            ConsumerMember member = subscribed.member();
-            return new ShareGroupMemberMetadataValue()
-                    .setRackId(member.rackId())
-                    .setClientId(member.clientId())
-                    .setClientHost(member.clientHost())
-                    .setSubscribedTopicNames(member.topics().stream().sorted().toList());
-        } else if (record instanceof AssignmentComputed computed) {
-            return new ShareGroupTargetAssignmentMetadataValue()
-                    .setAssignmentEpoch(computed.epoch())
-                    .setAssignmentTimestamp(computed.atMs());
-        } else if (record instanceof MemberTargeted targeted) {
-            return new ShareGroupTargetAssignmentMemberValue()
-                    .setTopicPartitions(TopicIdPartition.byTopic(
-                            targeted.partitions(),
-                            (topic, numbers) -> new ShareGroupTargetAssignmentMemberValue.TopicPartition()
-                                    .setTopicId(topic)
-                                    .setPartitions(numbers)));
-        } else if (record instanceof MemberReconciled reconciled) {
-            // The state stays 0, which means stable: such a member never waits for partitions, and revokes none.
-            CurrentAssignment current = reconciled.assignment();
-            return new ShareGroupCurrentMemberAssignmentValue()
-                    .setMemberEpoch(current.epoch())
-                    .setPreviousMemberEpoch(current.previousEpoch())
-                    .setAssignedPartitions(TopicIdPartition.byTopic(
-                            current.assigned().keySet(),
-                            (topic, numbers) -> new ShareGroupCurrentMemberAssignmentValue.TopicPartitions()
-                                    .setTopicId(topic)
-                                    .setPartitions(numbers)));
-        }
-        return null;
+        return switch (record) {
+            case EpochBumped bumped ->
+                new ShareGroupMetadataValue().setEpoch(bumped.epoch()).setMetadataHash(bumped.metadataHash());
+            case MemberSubscribed subscribed -> {
+                ConsumerMember member = subscribed.member();
+                yield new ShareGroupMemberMetadataValue()
+                        .setRackId(member.rackId())
+                        .setClientId(member.clientId())
+                        .setClientHost(member.clientHost())
+                        .setSubscribedTopicNames(
+                                member.topics().stream().sorted().toList());
+            }
+            case AssignmentComputed computed ->
+                new ShareGroupTargetAssignmentMetadataValue()
+                        .setAssignmentEpoch(computed.epoch())
+                        .setAssignmentTimestamp(computed.atMs());
+            case MemberTargeted targeted ->
+                new ShareGroupTargetAssignmentMemberValue()
+                        .setTopicPartitions(TopicIdPartition.byTopic(
+                                targeted.partitions(),
+                                (topic, numbers) -> new ShareGroupTargetAssignmentMemberValue.TopicPartition()
+                                        .setTopicId(topic)
+                                        .setPartitions(numbers)));
+            case MemberReconciled reconciled -> {
+                // The state stays 0, which means stable: such a member never waits for partitions, and revokes none.
+                CurrentAssignment current = reconciled.assignment();
+                yield new ShareGroupCurrentMemberAssignmentValue()
+                        .setMemberEpoch(current.epoch())
+                        .setPreviousMemberEpoch(current.previousEpoch())
+                        .setAssignedPartitions(TopicIdPartition.byTopic(
+                                current.assigned().keySet(),
+                                (topic, numbers) -> new ShareGroupCurrentMemberAssignmentValue.TopicPartitions()
+                                        .setTopicId(topic)
+                                        .setPartitions(numbers)));
+            }
+            default -> null;
+        };
     }
 
     // Decoding
@@ -183,8 +182,10 @@ final class ShareMembershipCodec {
                 VersionedValues.read(new ShareGroupCurrentMemberAssignmentValue(), bytes);
         // Only commits of offsets ask since which epoch a member has a partition.
         Map<TopicIdPartition, Integer> assigned = new HashMap<>();
-        value.assignedPartitions().forEach(topic -> topic.partitions()
-                .forEach(number -> assigned.put(new TopicIdPartition(topic.topicId(), number), value.memberEpoch())));
+        value.assignedPartitions()
+                .forEach(topic -> topic.partitions()
+                        .forEach(number ->
+                                assigned.put(new TopicIdPartition(topic.topicId(), number), value.memberEpoch())));
         return new MemberReconciled(
                 key.groupId(),
                 key.memberId(),

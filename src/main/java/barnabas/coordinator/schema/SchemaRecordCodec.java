@@ -42,17 +42,17 @@ final class SchemaRecordCodec {
     private SchemaRecordCodec() {}
 
     static LogRecord encode(SchemaRecord record, long timestamp) {
-        if (record instanceof SchemaRecord.OfSchema schema) {
-            return encode(timestamp, SCHEMA + schema.id(), schema.stored());
-        } else if (record instanceof SchemaRecord.OfVersion version) {
-            return encode(
-                    timestamp,
-                    VERSION + version.key().number() + "/" + version.key().subject(),
-                    version.version());
-        } else if (record instanceof SchemaRecord.OfSettings settings) {
-            return encode(timestamp, SETTINGS + settings.subject(), settings.settings());
-        }
-        return encode(timestamp, HIGHEST_ID, ((SchemaRecord.HighestId) record).id());
+        return switch (record) {
+            case SchemaRecord.OfSchema schema -> encode(timestamp, SCHEMA + schema.id(), schema.stored());
+            case SchemaRecord.OfVersion version ->
+                encode(
+                        timestamp,
+                        VERSION + version.key().number() + "/" + version.key().subject(),
+                        version.version());
+            case SchemaRecord.OfSettings settings ->
+                encode(timestamp, SETTINGS + settings.subject(), settings.settings());
+            case SchemaRecord.HighestId highest -> encode(timestamp, HIGHEST_ID, highest.id());
+        };
     }
 
     private static LogRecord encode(long timestamp, String key, @Nullable Object value) {

@@ -55,9 +55,10 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
             return replica -> true;
         }
         Map<String, Set<Integer>> partitions = new HashMap<>();
-        body.topics().forEach(topic -> partitions
-                .computeIfAbsent(topic.topic(), name -> new HashSet<>())
-                .addAll(topic.partitions()));
+        body.topics()
+                .forEach(topic -> partitions
+                        .computeIfAbsent(topic.topic(), name -> new HashSet<>())
+                        .addAll(topic.partitions()));
         return replica -> partitions
                 .getOrDefault(replica.topicPartition().topic(), Set.of())
                 .contains(replica.topicPartition().partition());

@@ -64,8 +64,11 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestDat
                                     .map(this::quorum)
                                     .toList()));
         }
-        context.metadata().image().brokers().values().forEach(broker -> response.nodes()
-                .add(node(broker)));
+        context.metadata()
+                .image()
+                .brokers()
+                .values()
+                .forEach(broker -> response.nodes().add(node(broker)));
         if (request.version() < DIRECTORIES_SINCE) {
             removeDirectories(response);
         }

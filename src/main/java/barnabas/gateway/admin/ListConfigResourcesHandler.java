@@ -56,10 +56,11 @@ final class ListConfigResourcesHandler
         }
         MetadataImage image = context.metadata().image();
         for (ConfigResource.Type type : asked.isEmpty() ? KNOWN : asked) {
-            names(image, type).forEach(name -> response.configResources()
-                    .add(new ListConfigResourcesResponseData.ConfigResource()
-                            .setResourceType(type.id())
-                            .setResourceName(name)));
+            names(image, type)
+                    .forEach(name -> response.configResources()
+                            .add(new ListConfigResourcesResponseData.ConfigResource()
+                                    .setResourceType(type.id())
+                                    .setResourceName(name)));
         }
         reply.send(response);
     }
@@ -67,9 +68,8 @@ final class ListConfigResourcesHandler
     private static Collection<String> names(MetadataImage image, ConfigResource.Type type) {
         return switch (type) {
             case TOPIC -> image.topics().keySet();
-            case BROKER, BROKER_LOGGER -> image.brokers().keySet().stream()
-                    .map(Object::toString)
-                    .toList();
+            case BROKER, BROKER_LOGGER ->
+                image.brokers().keySet().stream().map(Object::toString).toList();
             case GROUP -> image.configuredGroups();
             default -> List.of();
         };

@@ -49,15 +49,12 @@ record QuotaFilter(DescribeClientQuotasRequestData asked) {
     private static Outcome validate(ComponentData part) {
         boolean named = part.match() != null;
         return switch (part.matchType()) {
-            case DescribeClientQuotasRequest.MATCH_TYPE_EXACT -> named
-                    ? Outcome.DONE
-                    : invalid("A filter for one name needs that name.");
-            case DescribeClientQuotasRequest.MATCH_TYPE_DEFAULT -> named
-                    ? invalid("A filter for the default cannot have a name.")
-                    : Outcome.DONE;
-            case DescribeClientQuotasRequest.MATCH_TYPE_SPECIFIED -> named
-                    ? invalid("A filter for all names cannot have a name.")
-                    : Outcome.DONE;
+            case DescribeClientQuotasRequest.MATCH_TYPE_EXACT ->
+                named ? Outcome.DONE : invalid("A filter for one name needs that name.");
+            case DescribeClientQuotasRequest.MATCH_TYPE_DEFAULT ->
+                named ? invalid("A filter for the default cannot have a name.") : Outcome.DONE;
+            case DescribeClientQuotasRequest.MATCH_TYPE_SPECIFIED ->
+                named ? invalid("A filter for all names cannot have a name.") : Outcome.DONE;
             default -> invalid("A filter cannot have the match type " + part.matchType() + ".");
         };
     }

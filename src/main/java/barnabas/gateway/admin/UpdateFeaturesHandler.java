@@ -100,8 +100,11 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
             }
         }
         if (version < ONE_RESULT_SINCE) {
-            outcomes.keySet().forEach(feature -> response.results()
-                    .add(new UpdatableFeatureResult().setFeature(feature).setErrorMessage(null)));
+            outcomes.keySet()
+                    .forEach(feature -> response.results()
+                            .add(new UpdatableFeatureResult()
+                                    .setFeature(feature)
+                                    .setErrorMessage(null)));
         }
         response.setErrorMessage(null);
         return response;

@@ -27,12 +27,14 @@ final class UseCommandHandler<Q extends ApiMessage, A extends ApiMessage> implem
         short refused = Errors.INVALID_REQUEST.code();
         return List.of(
                 new UseCommandHandler<AddRaftVoterRequestData, AddRaftVoterResponseData>(
-                        ApiKeys.ADD_RAFT_VOTER, request -> new AddRaftVoterResponseData()
+                        ApiKeys.ADD_RAFT_VOTER,
+                        request -> new AddRaftVoterResponseData()
                                 .setErrorCode(refused)
                                 .setErrorMessage(
                                         "To add a voter, run: barnabas cluster voters add " + request.voterId())),
                 new UseCommandHandler<RemoveRaftVoterRequestData, RemoveRaftVoterResponseData>(
-                        ApiKeys.REMOVE_RAFT_VOTER, request -> new RemoveRaftVoterResponseData()
+                        ApiKeys.REMOVE_RAFT_VOTER,
+                        request -> new RemoveRaftVoterResponseData()
                                 .setErrorCode(refused)
                                 .setErrorMessage("To remove a voter, run: barnabas cluster voters remove "
                                         + request.voterId())));

@@ -93,8 +93,11 @@ final class UserHandlers {
                                         : "There is no user '" + name + "'");
             }
             // Always in the same order, because Kafka's Admin compares it.
-            new TreeMap<>(credentials).forEach((mechanism, credential) -> result.credentialInfos()
-                    .add(new CredentialInfo().setMechanism(mechanism.type()).setIterations(credential.iterations())));
+            new TreeMap<>(credentials)
+                    .forEach((mechanism, credential) -> result.credentialInfos()
+                            .add(new CredentialInfo()
+                                    .setMechanism(mechanism.type())
+                                    .setIterations(credential.iterations())));
             return result;
         }
     }

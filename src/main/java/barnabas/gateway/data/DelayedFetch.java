@@ -234,7 +234,7 @@ final class DelayedFetch {
                         .setTopicId(result.key().topicId()));
             }
             last = result.key();
-            topics.get(topics.size() - 1).partitions().add(result.data());
+            topics.getLast().partitions().add(result.data());
         }
         FetchResponseData response =
                 new FetchResponseData().setSessionId(sessionUse.sessionId()).setResponses(topics);

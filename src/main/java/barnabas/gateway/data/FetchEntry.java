@@ -80,7 +80,7 @@ final class FetchEntry {
     }
 
     private Registration renew(@Nullable Registration old, Replica replica, IsolationLevel isolation) {
-        if (old != null && old.replica == replica) {
+        if (old != null && replica.equals(old.replica)) {
             return old;
         }
         cancel(old);

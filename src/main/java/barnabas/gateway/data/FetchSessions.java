@@ -68,8 +68,9 @@ public final class FetchSessions {
     SessionUse begin(FetchRequestData request, boolean byTopicId) {
         long nowNanos = nanos.getAsLong();
         List<PartitionFetch> named = new ArrayList<>();
-        request.topics().forEach(topic -> topic.partitions()
-                .forEach(partition -> named.add(PartitionFetch.of(topic, partition))));
+        request.topics()
+                .forEach(topic ->
+                        topic.partitions().forEach(partition -> named.add(PartitionFetch.of(topic, partition))));
         if (!isFullFetch(request)) {
             return continueSession(request, byTopicId, named, nowNanos);
         }

@@ -66,10 +66,12 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
             for (FetchPartition partition : topic.partitions()) {
                 TopicIdPartition key = new TopicIdPartition(topic.topicId(), partition.partitionIndex());
                 added.add(key);
-                partition.acknowledgementBatches().forEach(batch -> acknowledgements
-                        .computeIfAbsent(key, first -> new ArrayList<>())
-                        .add(new Acknowledgement.Batch(
-                                batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes())));
+                partition
+                        .acknowledgementBatches()
+                        .forEach(batch -> acknowledgements
+                                .computeIfAbsent(key, first -> new ArrayList<>())
+                                .add(new Acknowledgement.Batch(
+                                        batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes())));
             }
         }
         int throttleMs = quota.throttleMs(request);
@@ -103,8 +105,9 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
         ShareFetchRequestData body = request.body();
         boolean wantsRecords = !throttled && !body.isRenewAck();
         List<TopicIdPartition> forgotten = new ArrayList<>();
-        body.forgottenTopicsData().forEach(topic -> topic.partitions()
-                .forEach(partition -> forgotten.add(new TopicIdPartition(topic.topicId(), partition))));
+        body.forgottenTopicsData()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> forgotten.add(new TopicIdPartition(topic.topicId(), partition))));
         return new ShareRequest.Fetch(
                 added,
                 forgotten,
@@ -152,11 +155,12 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
                 .setAcknowledgeErrorCode(result.acknowledged().error().code())
                 .setAcknowledgeErrorMessage(result.acknowledged().message())
                 .setRecords(RecordBatches.asRecords(batches));
-        result.delivered().forEach(range -> data.acquiredRecords()
-                .add(new AcquiredRecords()
-                        .setFirstOffset(range.first())
-                        .setLastOffset(range.last())
-                        .setDeliveryCount((short) range.deliveryCount())));
+        result.delivered()
+                .forEach(range -> data.acquiredRecords()
+                        .add(new AcquiredRecords()
+                                .setFirstOffset(range.first())
+                                .setLastOffset(range.last())
+                                .setDeliveryCount((short) range.deliveryCount())));
         Leader leader = hints.leaderAfter(result.error(), key);
         data.currentLeader()
                 .setLeaderId(leader == null ? -1 : leader.broker().value())

@@ -47,13 +47,17 @@ final class AlterShareGroupOffsetsHandler
     private static Map<TopicPartition, Long> stored(
             AlterShareGroupOffsetsRequestData request, AlterShareGroupOffsetsResponseData response) {
         Set<TopicPartition> accepted = new HashSet<>();
-        response.responses().forEach(topic -> topic.partitions().stream()
-                .filter(partition -> partition.errorCode() == Errors.NONE.code())
-                .forEach(partition -> accepted.add(new TopicPartition(topic.topicName(), partition.partitionIndex()))));
+        response.responses()
+                .forEach(topic -> topic.partitions().stream()
+                        .filter(partition -> partition.errorCode() == Errors.NONE.code())
+                        .forEach(partition ->
+                                accepted.add(new TopicPartition(topic.topicName(), partition.partitionIndex()))));
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        request.topics().forEach(topic -> topic.partitions()
-                .forEach(partition -> offsets.put(
-                        new TopicPartition(topic.topicName(), partition.partitionIndex()), partition.startOffset())));
+        request.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> offsets.put(
+                                new TopicPartition(topic.topicName(), partition.partitionIndex()),
+                                partition.startOffset())));
         offsets.keySet().retainAll(accepted);
         return offsets;
     }

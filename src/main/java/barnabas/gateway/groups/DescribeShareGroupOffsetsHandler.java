@@ -130,9 +130,11 @@ final class DescribeShareGroupOffsetsHandler
         List<TopicIdPartition> existing = partitions.stream()
                 .filter(partition -> image.topic(partition.topicId()) != null)
                 .toList();
-        return TopicIdPartition.byTopic(existing, (id, numbers) -> new DescribeShareGroupOffsetsRequestTopic()
-                .setTopicName(Objects.requireNonNull(image.topic(id)).name())
-                .setPartitions(numbers));
+        return TopicIdPartition.byTopic(
+                existing,
+                (id, numbers) -> new DescribeShareGroupOffsetsRequestTopic()
+                        .setTopicName(Objects.requireNonNull(image.topic(id)).name())
+                        .setPartitions(numbers));
     }
 
     private static Uuid idOf(DescribeShareGroupOffsetsRequestTopic asked, MetadataImage image) {

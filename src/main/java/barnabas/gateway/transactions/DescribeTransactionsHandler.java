@@ -46,8 +46,10 @@ final class DescribeTransactionsHandler
 
     private static DescribeTransactionsResponseData removeHiddenTopics(
             DescribeTransactionsResponseData response, ApiRequest<?> request) {
-        response.transactionStates().forEach(state -> state.topics().removeIf(topic -> !request.permissions()
-                .mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.topic())));
+        response.transactionStates()
+                .forEach(state -> state.topics()
+                        .removeIf(topic -> !request.permissions()
+                                .mayKnowOf(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.topic())));
         return response;
     }
 }

@@ -43,8 +43,9 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
             reply.send(new ListTransactionsResponseData().setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code()));
             return;
         }
-        TransactionRequest.List list = new TransactionRequest.List(request.body(), id -> request.permissions()
-                .mayKnowOf(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id));
+        TransactionRequest.List list = new TransactionRequest.List(
+                request.body(),
+                id -> request.permissions().mayKnowOf(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id));
         Answers.send(
                 context.coordinators().askAll(list, TransactionContext.origin(request)),
                 responses -> merge(responses, pattern),

@@ -41,17 +41,17 @@ final class FlushLogThreads {
     }
 
     void later(Duration pause, Runnable task) {
-        var unused = late.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = late.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void writeOut(Duration pause, Runnable task) {
-        var unused = writeOuts.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = writeOuts.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Ends at once when the threads are stopped. */
     void pause(Duration pause) {
         try {
-            var unused = stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -80,8 +80,11 @@ public final class BalanceApi implements Subject {
     public List<Endpoint> endpoints() {
         return List.of(
                 get(api("balance"), requiresOnCluster(DESCRIBE, this::plan)),
-                post(api("balance").slash("release"), requiresOnCluster(ALTER, request -> new JsonPost("topic")
-                        .route(request, body -> release(request, body)))),
+                post(
+                        api("balance").slash("release"),
+                        requiresOnCluster(
+                                ALTER,
+                                request -> new JsonPost("topic").route(request, body -> release(request, body)))),
                 get(api("cluster").slash("seeds"), requiresOnCluster(DESCRIBE, request -> seeds())));
     }
 
@@ -160,24 +163,25 @@ public final class BalanceApi implements Subject {
                 .releasePlacements(topic, TIMEOUT)
                 .thenApply(outcome -> switch (outcome.error()) {
                     case NONE -> Json.ok(new BalanceViews.Released(topic));
-                    case UNKNOWN_TOPIC_OR_PARTITION -> Refusal.unknownTopic(topic)
-                            .response();
-                    default -> Json.failure(
-                            StatusCodes.SERVICE_UNAVAILABLE,
-                            Objects.requireNonNullElse(
-                                    outcome.message(), outcome.error().message()));
+                    case UNKNOWN_TOPIC_OR_PARTITION ->
+                        Refusal.unknownTopic(topic).response();
+                    default ->
+                        Json.failure(
+                                StatusCodes.SERVICE_UNAVAILABLE,
+                                Objects.requireNonNullElse(
+                                        outcome.message(), outcome.error().message()));
                 });
     }
 
     private Route seeds() {
-        return respondLater(
-                service.<BalanceResponder.SeedReport>askAll(cluster.registered(), BalanceResponder.AskSeeds::new)
-                        .thenApply(answers -> new BalanceViews.Seeds(
-                                answers.received().entrySet().stream()
-                                        .map(answer -> new BalanceViews.BrokerSeeds(
-                                                answer.getKey().value(),
-                                                answer.getValue().unanswered()))
-                                        .toList(),
-                                BrokerId.numbers(answers.silent()))));
+        return respondLater(service.<BalanceResponder.SeedReport>askAll(
+                        cluster.registered(), BalanceResponder.AskSeeds::new)
+                .thenApply(answers -> new BalanceViews.Seeds(
+                        answers.received().entrySet().stream()
+                                .map(answer -> new BalanceViews.BrokerSeeds(
+                                        answer.getKey().value(),
+                                        answer.getValue().unanswered()))
+                                .toList(),
+                        BrokerId.numbers(answers.silent()))));
     }
 }

@@ -52,8 +52,9 @@ final class BalanceResponder {
                             return Behaviors.same();
                         })
                         .onMessage(AskSeeds.class, ask -> {
-                            unansweredSeeds.get().thenAccept(seeds -> ask.replyTo()
-                                    .tell(new SeedReport(seeds)));
+                            unansweredSeeds
+                                    .get()
+                                    .thenAccept(seeds -> ask.replyTo().tell(new SeedReport(seeds)));
                             return Behaviors.same();
                         })
                         .build())

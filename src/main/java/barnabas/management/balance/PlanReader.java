@@ -36,8 +36,10 @@ record PlanReader(Plan plan, MetadataImage image) {
                 plan.mode().label(),
                 plan.paused(),
                 totals(),
-                first(plan.moving().stream().map(PlanReader::moving), limit, moving -> moving.topic()
-                        .length()),
+                first(
+                        plan.moving().stream().map(PlanReader::moving),
+                        limit,
+                        moving -> moving.topic().length()),
                 first(
                         plan.moves().stream().map(PlanReader::move),
                         limit,

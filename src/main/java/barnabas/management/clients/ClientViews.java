@@ -37,5 +37,9 @@ final class ClientViews {
      * Each of {@code user}, {@code clientId} and {@code ip} is null if the quota does not depend on it, and empty if it
      * is the default. {@code limits} has Kafka's names, such as {@code producer_byte_rate}.
      */
-    record Quota(@Nullable String user, @Nullable String clientId, @Nullable String ip, Map<String, Double> limits) {}
+    record Quota(
+            @Nullable String user,
+            @Nullable String clientId,
+            @Nullable String ip,
+            Map<String, Double> limits) {}
 }

@@ -28,7 +28,13 @@ final class ClusterViews {
      * {@code host} and {@code port} are the address for Kafka clients. {@code alive} says whether the broker that
      * answers is in contact with this one. {@code disk} is null if this one has not reported it.
      */
-    record Broker(int id, String host, int port, @Nullable String rack, boolean alive, @Nullable Disk disk) {}
+    record Broker(
+            int id,
+            String host,
+            int port,
+            @Nullable String rack,
+            boolean alive,
+            @Nullable Disk disk) {}
 
     /** The file system of a data directory, as {@code df} shows it, and what the broker's replicas take of it. */
     record Disk(long sizeBytes, long usedBytes, int usedPercent, long replicaBytes) {
@@ -89,7 +95,11 @@ final class ClusterViews {
             @Nullable List<Integer> silent) {}
 
     /** A replica on the broker. {@code role} is "leader", "in-sync", "behind" or "offline". */
-    record Hosted(String topic, int partition, String role, @Nullable Integer leader) {}
+    record Hosted(
+            String topic,
+            int partition,
+            String role,
+            @Nullable Integer leader) {}
 
     /** The levels by the names of the loggers that have one of their own. */
     record LogLevels(Map<String, String> levels) {}

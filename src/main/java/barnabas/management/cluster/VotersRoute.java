@@ -96,8 +96,8 @@ record VotersRoute(
     private HttpResponse response(Outcome outcome) {
         return switch (outcome.error()) {
             case NONE -> Json.ok(new ClusterViews.Voters(voters()));
-            case BROKER_ID_NOT_REGISTERED, DUPLICATE_VOTER, VOTER_NOT_FOUND, INVALID_REQUEST -> Json.failure(
-                    StatusCodes.CONFLICT, String.valueOf(outcome.message()));
+            case BROKER_ID_NOT_REGISTERED, DUPLICATE_VOTER, VOTER_NOT_FOUND, INVALID_REQUEST ->
+                Json.failure(StatusCodes.CONFLICT, String.valueOf(outcome.message()));
             default -> Json.failure(StatusCodes.SERVICE_UNAVAILABLE, "The outcome is unknown: " + outcome.message());
         };
     }

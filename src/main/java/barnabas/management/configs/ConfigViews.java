@@ -26,5 +26,6 @@ final class ConfigViews {
     record CheckedConfigs(List<String> deletes) {}
 
     /** What a new topic gets. All defaults are null if the visitor may not see the settings of brokers. */
-    record NewTopicDefaults(@Nullable Integer partitions, @Nullable Integer replicationFactor, List<Config> configs) {}
+    record NewTopicDefaults(
+            @Nullable Integer partitions, @Nullable Integer replicationFactor, List<Config> configs) {}
 }

@@ -16,7 +16,8 @@ record RecordLosses(TopicSettings before, TopicSettings after) {
      * @param firstKept the first offset that the new retention time keeps
      * @param bytes the size on the leader's disk; null if it is unknown
      */
-    record Partition(long start, long firstKept, long end, @Nullable Long bytes) {}
+    record Partition(
+            long start, long firstKept, long end, @Nullable Long bytes) {}
 
     /** Whether the change deletes anything from some topic. If not, nobody needs to ask the leaders. */
     boolean arePossible() {

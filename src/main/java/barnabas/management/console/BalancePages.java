@@ -15,7 +15,7 @@ record BalancePages(Api api, Pages pages) {
         return api.get(Api.uri(List.of("balance"), Map.of("limit", ROWS_MAX, "cached", true)))
                 .thenCompose(answer -> switch (answer.status()) {
                     case 200 -> pages.page("balance", Map.of("plan", answer.body(), "unavailable", ""));
-                        // An ordinary page continues to refresh itself, and shows the plan when there is one again.
+                    // An ordinary page continues to refresh itself, and shows the plan when there is one again.
                     case 409, 503 -> pages.page("balance", Map.of("unavailable", answer.error()));
                     default -> pages.failure(answer);
                 });

@@ -37,9 +37,10 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
         long from = now - TIMELINE_SPAN.toMillis();
         // Moves have their own limit, and no rows, so that thousands of them do not hide a failover.
         CompletionStage<List<Map<String, Object>>> events = eventsSince(from, EventSummaries.FAILOVER_KINDS)
-                .thenCombine(eventsSince(from, EventSummaries.MOVE_KINDS), (failovers, moves) -> Stream.concat(
-                                failovers.stream(), moves.stream())
-                        .toList());
+                .thenCombine(
+                        eventsSince(from, EventSummaries.MOVE_KINDS),
+                        (failovers, moves) -> Stream.concat(failovers.stream(), moves.stream())
+                                .toList());
         CompletionStage<Api.Answer> disks = api.get(Api.uri(List.of("brokers"), Map.of()));
         return api.get(Api.uri(List.of("cluster"), Map.of()))
                 .thenCombine(events, AnswerAndEvents::new)

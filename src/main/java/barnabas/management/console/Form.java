@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param field the field that the error is about; empty if it is about none
  * @param error null unless the form was refused
  */
-public record Form(Map<String, String> values, int status, String field, @Nullable String error) {
+public record Form(
+        Map<String, String> values,
+        int status,
+        String field,
+        @Nullable String error) {
     static final Form EMPTY = of(Map.of());
 
     private static final Pattern COUNT = Pattern.compile("\\d{1,9}");

@@ -57,15 +57,17 @@ final class LiveRows {
     CompletionStage<Rows> events(Map<String, String> parameters, Optional<HttpHeader> resumes) {
         HttpRequest request = HttpRequest.create().withUri(Api.uri(List.of("events", "stream"), parameters));
         return open(resumes.map(request::addHeader).orElse(request))
-                .thenApply(answer -> rows(answer, received -> received.groupedWithin(BATCH_SIZE_MAX, BATCH_WINDOW)
-                        .map(this::eventRows)));
+                .thenApply(answer -> rows(
+                        answer,
+                        received -> received.groupedWithin(BATCH_SIZE_MAX, BATCH_WINDOW)
+                                .map(this::eventRows)));
     }
 
     private ServerSentEvent eventRows(List<ServerSentEvent> received) {
         List<Map<String, Object>> events =
                 received.stream().map(LiveRows::object).toList();
         String html = pages.html("event-rows", Map.of("rows", EventSummaries.rows(events)));
-        Optional<String> last = received.get(received.size() - 1).getId();
+        Optional<String> last = received.getLast().getId();
         return ServerSentEvent.create(html, Optional.of("rows"), last, OptionalInt.empty());
     }
 

@@ -72,19 +72,21 @@ final class ClusterLetters implements Redelivery.Cluster {
                 .map(partition -> new TopicPartition(topic.name(), partition.partition()))
                 .toList();
         return positions()
-                .thenCombine(parts.offsets().extents(partitions, null), (positions, ends) -> partitions.stream()
-                        .map(partition -> {
-                            Extent extent = ends.get(partition);
-                            if (extent == null) {
-                                throw silent(partition);
-                            }
-                            long stored = positions.getOrDefault(partition.partition(), -1L);
-                            return new Span(
-                                    partition.partition(),
-                                    Math.min(Math.max(stored, extent.start()), extent.end()),
-                                    extent.end());
-                        })
-                        .toList());
+                .thenCombine(
+                        parts.offsets().extents(partitions, null),
+                        (positions, ends) -> partitions.stream()
+                                .map(partition -> {
+                                    Extent extent = ends.get(partition);
+                                    if (extent == null) {
+                                        throw silent(partition);
+                                    }
+                                    long stored = positions.getOrDefault(partition.partition(), -1L);
+                                    return new Span(
+                                            partition.partition(),
+                                            Math.min(Math.max(stored, extent.start()), extent.end()),
+                                            extent.end());
+                                })
+                                .toList());
     }
 
     private CompletionStage<Map<Integer, Long>> positions() {

@@ -22,5 +22,8 @@ public final class DeadLetterViews {
      * @param goneWithCopy those of the gone records of which the dead letter has a copy. Left out if 0
      */
     public record SentBack(
-            long sent, long gone, long remaining, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long goneWithCopy) {}
+            long sent,
+            long gone,
+            long remaining,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long goneWithCopy) {}
 }

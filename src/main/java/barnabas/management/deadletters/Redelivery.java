@@ -107,18 +107,20 @@ final class Redelivery {
             left.add(span);
             return done();
         }
-        return read(span).thenCompose(read -> send(read.letters(), 0).thenCompose(count -> {
-            long position = count == read.letters().size()
-                    ? read.next()
-                    : read.letters().get(count).position();
-            Span rest = new Span(span.partition(), position, span.end());
-            CompletionStage<Void> stored = position > span.from() ? cluster.commit(span.partition(), position) : done();
-            if (position > span.from() && count == read.letters().size()) {
-                return stored.thenComposeAsync(before -> send(rest), steps);
-            }
-            left.add(rest);
-            return stored;
-        }));
+        return read(span)
+                .thenCompose(read -> send(read.letters(), 0).thenCompose(count -> {
+                    long position = count == read.letters().size()
+                            ? read.next()
+                            : read.letters().get(count).position();
+                    Span rest = new Span(span.partition(), position, span.end());
+                    CompletionStage<Void> stored =
+                            position > span.from() ? cluster.commit(span.partition(), position) : done();
+                    if (position > span.from() && count == read.letters().size()) {
+                        return stored.thenComposeAsync(before -> send(rest), steps);
+                    }
+                    left.add(rest);
+                    return stored;
+                }));
     }
 
     /**

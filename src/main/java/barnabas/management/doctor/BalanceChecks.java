@@ -143,9 +143,10 @@ record BalanceChecks(DoctorReport findings) {
     /** Without a broker that is gone, such a seed is a removed broker's, or one that has not been started yet. */
     void checkSeeds(Seeds seeds, boolean hasGoneBroker) {
         Map<String, List<Integer>> askers = new TreeMap<>();
-        seeds.brokers().forEach(broker -> broker.unanswered()
-                .forEach(seed ->
-                        askers.computeIfAbsent(seed, any -> new ArrayList<>()).add(broker.broker())));
+        seeds.brokers()
+                .forEach(broker -> broker.unanswered()
+                        .forEach(seed -> askers.computeIfAbsent(seed, any -> new ArrayList<>())
+                                .add(broker.broker())));
         askers.forEach((seed, brokers) -> {
             String found = Printable.of(seed) + " does not answer, and is in cluster.seeds of brokers " + brokers;
             String advice =

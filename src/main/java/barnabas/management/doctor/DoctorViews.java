@@ -15,5 +15,10 @@ public final class DoctorViews {
      * The result of one check. One that could not be made is not {@code ok}, and has no {@code advice}. A note is
      * {@code ok}, and has one.
      */
-    public record Finding(String what, boolean ok, boolean checked, String found, @Nullable String advice) {}
+    public record Finding(
+            String what,
+            boolean ok,
+            boolean checked,
+            String found,
+            @Nullable String advice) {}
 }

@@ -78,8 +78,9 @@ public final class QueueLosses {
                         + (group == null ? "" : "&group=" + URLEncoder.encode(group, StandardCharsets.UTF_8));
         List<StoredEvent> events = new ArrayList<>();
         try {
-            api.get(path).path("events").forEach(event -> EventJson.decode(event.toString())
-                    .ifPresent(events::add));
+            api.get(path)
+                    .path("events")
+                    .forEach(event -> EventJson.decode(event.toString()).ifPresent(events::add));
         } catch (ApiReader.RequestFailed refused) {
             if (!refused.sentence().startsWith("kind=")) { // a broker of an older version does not know this kind
                 throw refused;
@@ -89,7 +90,7 @@ public final class QueueLosses {
     }
 
     private static Obstacle describe(Loss loss, List<Event> events) {
-        Event last = events.get(events.size() - 1);
+        Event last = events.getLast();
         long records = events.stream()
                 .mapToLong(event -> Long.parseLong(event.details().getOrDefault("records", "0")))
                 .sum();

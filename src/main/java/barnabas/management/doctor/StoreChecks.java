@@ -78,9 +78,10 @@ record StoreChecks(DoctorReport findings) {
 
     private void checkAccess(List<BrokerTiering> brokers) {
         Map<String, List<Integer>> failures = new TreeMap<>();
-        brokers.stream().filter(each -> each.failure() != null).forEach(each -> failures.computeIfAbsent(
-                        each.failure(), any -> new ArrayList<>())
-                .add(each.broker()));
+        brokers.stream()
+                .filter(each -> each.failure() != null)
+                .forEach(each -> failures.computeIfAbsent(each.failure(), any -> new ArrayList<>())
+                        .add(each.broker()));
         failures.forEach((failure, ids) -> findings.addProblem(
                 STORE,
                 "brokers " + ids + ": " + Printable.of(failure),

@@ -116,17 +116,19 @@ public final class StuckQueue {
 
     private static String advice(ShareWait.Cause cause) {
         return switch (cause) {
-            case LOCKS -> "the consumers hold all locks: let them fetch less,"
-                    + " or raise share.partition.max.record.locks";
+            case LOCKS ->
+                "the consumers hold all locks: let them fetch less," + " or raise share.partition.max.record.locks";
             case KEY -> "the group has barnabas.share.order=key: the key goes on when its first record is finished";
             case LAST_DELIVERY -> "a last delivery needs a consumer that has finished its other records";
             case BACK_OFF -> "records fail and wait for their back-off: see the log of the consumers";
             case HEADER_DELAY -> "their producers have delayed them; barnabas.share.delay.headers=false makes all due";
             case GROUP_DELAY -> "the group has barnabas.share.delay.ms";
-            case FUTURE_TIMESTAMP -> "barnabas.share.delay.ms counts from the timestamp: set it to 0 until that record"
-                    + " is delivered, and give the topic message.timestamp.type=LogAppendTime";
-            case TRANSACTION -> "the group reads only committed records: `barnabas why` with the partition"
-                    + " names the open transaction";
+            case FUTURE_TIMESTAMP ->
+                "barnabas.share.delay.ms counts from the timestamp: set it to 0 until that record"
+                        + " is delivered, and give the topic message.timestamp.type=LogAppendTime";
+            case TRANSACTION ->
+                "the group reads only committed records: `barnabas why` with the partition"
+                        + " names the open transaction";
         };
     }
 

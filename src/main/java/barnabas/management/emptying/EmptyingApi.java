@@ -63,8 +63,12 @@ public final class EmptyingApi implements Subject {
     public List<Endpoint> endpoints() {
         return List.of(post(
                 TOPIC_PATH.slash("empty"),
-                topic -> requires(DELETE, TOPIC, topic, request -> new JsonPost(EmptyingRequest.FIELDS)
-                        .route(request, body -> empty(request, topic, EmptyingRequest.parse(body))))));
+                topic -> requires(
+                        DELETE,
+                        TOPIC,
+                        topic,
+                        request -> new JsonPost(EmptyingRequest.FIELDS)
+                                .route(request, body -> empty(request, topic, EmptyingRequest.parse(body))))));
     }
 
     private CompletionStage<HttpResponse> empty(HttpRequest request, String name, EmptyingRequest asked) {

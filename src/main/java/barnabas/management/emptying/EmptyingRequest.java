@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param partition null for all partitions
  * @param before null for all records
  */
-record EmptyingRequest(@Nullable String topicId, @Nullable Integer partition, @Nullable Long before, boolean dryRun) {
+record EmptyingRequest(
+        @Nullable String topicId,
+        @Nullable Integer partition,
+        @Nullable Long before,
+        boolean dryRun) {
     private static final String TOPIC_ID = "topicId";
     private static final String PARTITION = "partition";
     private static final String BEFORE = "before";

@@ -99,6 +99,6 @@ public final class ClusterEvents {
         // A broker of version 0.2.0 or older ignores the user of the filter.
         decoded.stream().filter(filter::matches).forEach(events::add);
         boolean more = answer.cut() || decoded.size() >= filter.limit();
-        return more && !decoded.isEmpty() ? decoded.get(decoded.size() - 1).sequence() : answer.end();
+        return more && !decoded.isEmpty() ? decoded.getLast().sequence() : answer.end();
     }
 }

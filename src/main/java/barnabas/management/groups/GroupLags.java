@@ -29,8 +29,9 @@ final class GroupLags {
     List<GroupViews.GroupOffset> withUncommitted(GroupViews.Group group) {
         Map<String, Map<Integer, GroupViews.GroupOffset>> topics = new TreeMap<>();
         assignedTopics(group).forEach(topic -> topics.put(topic, new TreeMap<>()));
-        group.offsets().forEach(offset -> topics.computeIfAbsent(offset.topic(), any -> new TreeMap<>())
-                .put(offset.partition(), offset));
+        group.offsets()
+                .forEach(offset -> topics.computeIfAbsent(offset.topic(), any -> new TreeMap<>())
+                        .put(offset.partition(), offset));
         MetadataImage image = cluster.image();
         topics.forEach((name, offsets) -> {
             TopicImage topic = image.topic(name);

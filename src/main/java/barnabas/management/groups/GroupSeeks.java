@@ -252,14 +252,13 @@ final class GroupSeeks {
     /** @param outcome null if there was no answer */
     private static void require(String group, GroupsResponder.@Nullable Outcome outcome) {
         Errors error = outcome == null ? Errors.REQUEST_TIMED_OUT : outcome.error();
-        StatusCode status =
-                switch (error) {
-                    case NONE -> StatusCodes.OK;
-                    case UNKNOWN_MEMBER_ID, NON_EMPTY_GROUP, REBALANCE_IN_PROGRESS -> StatusCodes.CONFLICT;
-                    case GROUP_ID_NOT_FOUND, UNKNOWN_TOPIC_OR_PARTITION -> StatusCodes.NOT_FOUND;
-                    case INVALID_GROUP_ID, INVALID_COMMIT_OFFSET_SIZE -> StatusCodes.BAD_REQUEST;
-                    default -> StatusCodes.SERVICE_UNAVAILABLE;
-                };
+        StatusCode status = switch (error) {
+            case NONE -> StatusCodes.OK;
+            case UNKNOWN_MEMBER_ID, NON_EMPTY_GROUP, REBALANCE_IN_PROGRESS -> StatusCodes.CONFLICT;
+            case GROUP_ID_NOT_FOUND, UNKNOWN_TOPIC_OR_PARTITION -> StatusCodes.NOT_FOUND;
+            case INVALID_GROUP_ID, INVALID_COMMIT_OFFSET_SIZE -> StatusCodes.BAD_REQUEST;
+            default -> StatusCodes.SERVICE_UNAVAILABLE;
+        };
         if (error != Errors.NONE) {
             throw new Refusal(status, sentence(group, error));
         }
@@ -267,8 +266,8 @@ final class GroupSeeks {
 
     private static String sentence(String group, Errors error) {
         return switch (error) {
-            case UNKNOWN_MEMBER_ID, NON_EMPTY_GROUP, REBALANCE_IN_PROGRESS -> "Group '" + group
-                    + "' has members: stop them first.";
+            case UNKNOWN_MEMBER_ID, NON_EMPTY_GROUP, REBALANCE_IN_PROGRESS ->
+                "Group '" + group + "' has members: stop them first.";
             case GROUP_ID_NOT_FOUND -> "There is no group '" + group + "'.";
             case INVALID_COMMIT_OFFSET_SIZE -> "The request is too large for one write. Name fewer topics.";
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE -> noResponseMessage(group);

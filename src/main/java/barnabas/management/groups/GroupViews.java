@@ -15,7 +15,10 @@ public final class GroupViews {
      * The groups of all brokers, in order of their names. {@code incomplete} is true while a broker does not
      * answer, or is still loading its groups. The next page begins after {@code next}.
      */
-    public record Groups(List<GroupSummary> groups, boolean incomplete, @Nullable String next) {}
+    public record Groups(
+            List<GroupSummary> groups,
+            boolean incomplete,
+            @Nullable String next) {}
 
     /**
      * The lags and {@code topics} are null unless the request asks for them. {@code lagRecords} is the sum over the
@@ -40,7 +43,10 @@ public final class GroupViews {
     }
 
     /** The lag of a group in all partitions of a topic, as in {@link GroupSummary}. */
-    public record TopicLag(String topic, @Nullable Long lagRecords, @Nullable Double lagSeconds) {
+    public record TopicLag(
+            String topic,
+            @Nullable Long lagRecords,
+            @Nullable Double lagSeconds) {
         TopicLag plus(TopicLag other) {
             return new TopicLag(
                     topic,
@@ -97,7 +103,7 @@ public final class GroupViews {
         }
 
         static final Comparator<SharePartition> IN_ORDER =
-                Comparator.comparing(SharePartition::topic).thenComparing(SharePartition::partition);
+                Comparator.comparing(SharePartition::topic).thenComparingInt(SharePartition::partition);
 
         static SharePartition withoutStatus(TopicImage topic, int partition, @Nullable Long start) {
             return new SharePartition(
@@ -133,7 +139,12 @@ public final class GroupViews {
     }
 
     /** A {@link barnabas.model.ShareWait}. {@code description} says the same in words. */
-    public record ShareWaiting(String cause, long records, long offset, @Nullable Long timeMs, String description) {}
+    public record ShareWaiting(
+            String cause,
+            long records,
+            long offset,
+            @Nullable Long timeMs,
+            String description) {}
 
     /** The lag by state. {@code unread} are the offsets from the cursor on. */
     public record ShareRecords(long unread, long available, long locked, long waiting, long delayed, long dead) {}
@@ -160,7 +171,10 @@ public final class GroupViews {
     }
 
     /** How far an offset is behind the end of its partition, as in {@link GroupOffset}. */
-    public record Lag(@Nullable Long end, @Nullable Long records, @Nullable Double seconds) {
+    public record Lag(
+            @Nullable Long end,
+            @Nullable Long records,
+            @Nullable Double seconds) {
         public static final Lag UNKNOWN = new Lag(null, null, null);
     }
 

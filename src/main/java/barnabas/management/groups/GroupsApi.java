@@ -93,7 +93,9 @@ public final class GroupsApi implements Subject {
     /** With {@code {"to":"start"}}, for example, as {@code barnabas group seek} sends it. */
     private Route seek(HttpRequest request, String group) {
         return new JsonPost(SeekRequest.FIELDS)
-                .route(request, body -> seeks.seek(request, group, SeekRequest.parse(body))
-                        .thenApply(Json::ok));
+                .route(
+                        request,
+                        body -> seeks.seek(request, group, SeekRequest.parse(body))
+                                .thenApply(Json::ok));
     }
 }

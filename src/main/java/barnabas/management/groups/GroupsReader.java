@@ -36,7 +36,7 @@ public final class GroupsReader {
 
     private static final Comparator<org.apache.kafka.common.TopicPartition> IN_ORDER = Comparator.comparing(
                     org.apache.kafka.common.TopicPartition::topic)
-            .thenComparing(org.apache.kafka.common.TopicPartition::partition);
+            .thenComparingInt(org.apache.kafka.common.TopicPartition::partition);
 
     /** A group, or the error that prevented reading it. If there is neither, the group does not exist. */
     record Found(Errors error, GroupViews.@Nullable Group group) {}
@@ -128,7 +128,7 @@ public final class GroupsReader {
                 group.offsets().entrySet().stream()
                         .sorted(Comparator.comparing((Map.Entry<TopicPartition, CommittedOffset> offset) ->
                                         offset.getKey().topic())
-                                .thenComparing(offset -> offset.getKey().partition()))
+                                .thenComparingInt(offset -> offset.getKey().partition()))
                         .map(offset -> offset(offset.getKey(), offset.getValue()))
                         .toList(),
                 group.rebalances().stream()

@@ -42,8 +42,11 @@ public final class GroupsResponder {
      *
      * @param withLags null for all groups, without their lags
      */
-    public record ListGroups(int limit, String after, ActorRef<Listed> replyTo, @Nullable WithLags withLags)
-            implements Command {}
+    public record ListGroups(
+            int limit,
+            String after,
+            ActorRef<Listed> replyTo,
+            @Nullable WithLags withLags) implements Command {}
 
     /**
      * The groups whose lags are to be measured. Needs feature level 5.
@@ -88,7 +91,8 @@ public final class GroupsResponder {
      * The start and end of a partition, and the first offset at or after the requested time. {@code atTimestamp} is
      * null if no record is that late.
      */
-    public record Extent(Errors error, long start, long end, @Nullable Long atTimestamp) {}
+    public record Extent(
+            Errors error, long start, long end, @Nullable Long atTimestamp) {}
 
     /**
      * Sets the offsets of a group that has no members. Either all of them are set or none. The response is

@@ -77,7 +77,7 @@ final class LagLists {
         List<Listed> listed = withinLimit(page.items(), counts);
         String next = listed.size() == page.items().size()
                 ? page.next()
-                : listed.get(listed.size() - 1).group().id();
+                : listed.getLast().group().id();
         return lags.withLags(
                         listed.stream().flatMap(each -> each.offsets().stream()).toList())
                 .thenCombineAsync(

@@ -45,12 +45,12 @@ public record ControllerRequests(Supplier<@Nullable ControllerApi> controller) {
         }
         String message = outcome.message() == null ? outcome.error().message() : outcome.message();
         throw switch (outcome.error()) {
-            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, RESOURCE_NOT_FOUND -> new Refusal(
-                    StatusCodes.NOT_FOUND, message);
-            case TOPIC_ALREADY_EXISTS, REASSIGNMENT_IN_PROGRESS, DUPLICATE_RESOURCE -> new Refusal(
-                    StatusCodes.CONFLICT, message, field);
-            case REQUEST_TIMED_OUT, NOT_CONTROLLER, UNKNOWN_SERVER_ERROR, KAFKA_STORAGE_ERROR -> new Refusal(
-                    StatusCodes.SERVICE_UNAVAILABLE, message);
+            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, RESOURCE_NOT_FOUND ->
+                new Refusal(StatusCodes.NOT_FOUND, message);
+            case TOPIC_ALREADY_EXISTS, REASSIGNMENT_IN_PROGRESS, DUPLICATE_RESOURCE ->
+                new Refusal(StatusCodes.CONFLICT, message, field);
+            case REQUEST_TIMED_OUT, NOT_CONTROLLER, UNKNOWN_SERVER_ERROR, KAFKA_STORAGE_ERROR ->
+                new Refusal(StatusCodes.SERVICE_UNAVAILABLE, message);
             default -> new Refusal(StatusCodes.BAD_REQUEST, message, field);
         };
     }

@@ -29,7 +29,10 @@ public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /** {@code error} is a message for people. {@code field} is what the request has to correct, if that is known. */
-    record Failure(String error, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String field) {}
+    record Failure(
+            String error,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String field) {}
 
     private Json() {}
 

@@ -69,16 +69,17 @@ record JsonBody(JsonNode value, List<String> ignored) {
                 throw Refusal.badRequest("The body contains half of a surrogate pair, such as \\ud800 alone, "
                         + at(tokens.currentTokenLocation()) + ", which is not valid text.");
             }
-            if (token == JsonToken.START_OBJECT) {
-                openObjects.push(new HashSet<>());
-            } else if (token == JsonToken.END_OBJECT) {
-                openObjects.pop();
-            } else if (token == JsonToken.FIELD_NAME) {
-                boolean repeated = !openObjects.element().add(tokens.getText());
-                boolean unknown = context.getParent().inRoot() && !known.contains(tokens.getText());
-                if ((repeated || unknown) && ignored.size() < IGNORED_MAX) {
-                    ignored.add(context.pathAsPointer().toString().substring(1));
+            switch (token) {
+                case JsonToken.START_OBJECT -> openObjects.push(new HashSet<>());
+                case JsonToken.END_OBJECT -> openObjects.pop();
+                case JsonToken.FIELD_NAME -> {
+                    boolean repeated = !openObjects.element().add(tokens.getText());
+                    boolean unknown = context.getParent().inRoot() && !known.contains(tokens.getText());
+                    if ((repeated || unknown) && ignored.size() < IGNORED_MAX) {
+                        ignored.add(context.pathAsPointer().toString().substring(1));
+                    }
                 }
+                default -> {}
             }
         } while (!tokens.getParsingContext().inRoot());
         return List.copyOf(ignored);

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param incomplete whether a broker has not answered, or does not know all of its items yet
  * @param next the name of the last item, null if nothing follows it
  */
-public record NamedPage<T>(List<T> items, boolean incomplete, @Nullable String next) {
+public record NamedPage<T>(
+        List<T> items, boolean incomplete, @Nullable String next) {
     /** A page ends after about this many characters of names, because it must fit into one message between brokers. */
     private static final int NAME_CHARS_MAX = 256 * 1024;
 
@@ -34,7 +35,7 @@ public record NamedPage<T>(List<T> items, boolean incomplete, @Nullable String n
             characters += name.apply(item).length();
             page.add(item);
         }
-        return new NamedPage<>(page, false, page.size() == rest.size() ? null : name.apply(page.get(page.size() - 1)));
+        return new NamedPage<>(page, false, page.size() == rest.size() ? null : name.apply(page.getLast()));
     }
 
     /**
@@ -57,7 +58,7 @@ public record NamedPage<T>(List<T> items, boolean incomplete, @Nullable String n
         return new NamedPage<>(
                 first,
                 missing || pages.stream().anyMatch(NamedPage::incomplete),
-                all || first.isEmpty() ? null : name.apply(first.get(first.size() - 1)));
+                all || first.isEmpty() ? null : name.apply(first.getLast()));
     }
 
     /** The smaller of two names. Null means the end, and is larger than every name. */

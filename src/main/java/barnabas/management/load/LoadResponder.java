@@ -37,8 +37,9 @@ public final class LoadResponder {
                     LoadReader reader = readers.get();
                     return Behaviors.receive(Command.class)
                             .onMessage(Ask.class, ask -> {
-                                reader.read(blocking).thenAccept(load -> ask.replyTo()
-                                        .tell(new Report(System.currentTimeMillis(), load)));
+                                reader.read(blocking)
+                                        .thenAccept(load ->
+                                                ask.replyTo().tell(new Report(System.currentTimeMillis(), load)));
                                 return Behaviors.same();
                             })
                             .build();

@@ -72,5 +72,9 @@ final class LoadViews {
      * {@code lagRecords} covers the partitions that have a replica on the group's coordinator. It is null if there are
      * none.
      */
-    record GroupLoad(String name, String state, int members, @Nullable Long lagRecords) {}
+    record GroupLoad(
+            String name,
+            String state,
+            int members,
+            @Nullable Long lagRecords) {}
 }

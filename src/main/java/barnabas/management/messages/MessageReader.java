@@ -262,14 +262,14 @@ final class MessageReader {
 
     /** New records, from now on. The stream ends when it is cancelled or the topic is deleted. */
     Source<ReadRecord, NotUsed> follow(TopicImage topic, int partition) {
-        return Source.completionStageSource(
-                        extents(topic, chosen(topic, partition).led(), null, deadlineAfter(OFFSETS_WITHIN))
-                                .thenApply(extents -> {
-                                    Map<Integer, Long> ends = new LinkedHashMap<>();
-                                    extents.forEach((number, extent) -> ends.put(number, extent.end()));
-                                    return Source.unfoldAsync(ends, from -> follow(topic, from))
-                                            .flatMapConcat(found -> found);
-                                }))
+        return Source.completionStageSource(extents(
+                                topic, chosen(topic, partition).led(), null, deadlineAfter(OFFSETS_WITHIN))
+                        .thenApply(extents -> {
+                            Map<Integer, Long> ends = new LinkedHashMap<>();
+                            extents.forEach((number, extent) -> ends.put(number, extent.end()));
+                            return Source.unfoldAsync(ends, from -> follow(topic, from))
+                                    .flatMapConcat(found -> found);
+                        }))
                 .mapMaterializedValue(later -> NotUsed.getInstance());
     }
 

@@ -93,6 +93,7 @@ final class MessageViews {
             boolean cut,
             @Nullable String text,
             @Nullable String base64,
+
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Decoded decoded) {
         Data(int size, boolean cut, @Nullable String text, @Nullable String base64) {
             this(size, cut, text, base64, null);
@@ -103,7 +104,11 @@ final class MessageViews {
      * {@code schemaId} is the id or the GUID. {@code json} has the first characters of the decoded form, and {@code cut} says
      * whether there are more. If it is null, {@code failure} says why.
      */
-    record Decoded(String schemaId, @Nullable String json, boolean cut, @Nullable String failure) {}
+    record Decoded(
+            String schemaId,
+            @Nullable String json,
+            boolean cut,
+            @Nullable String failure) {}
 
     record Header(String name, Data value) {}
 

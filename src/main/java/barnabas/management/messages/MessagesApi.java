@@ -175,8 +175,10 @@ public final class MessagesApi implements Subject {
                 .async(MessageReader.BLOCKING_DISPATCHER, 1)
                 .conflateWithSeed(Pending::new, Pending::add)
                 .throttle(1, TAIL_EVERY)
-                .mapAsync(1, pending -> reader.withOutcomes(topic, List.copyOf(pending.messages))
-                        .thenApply(all -> new MessageViews.Tailed(all, pending.passedOver)))
+                .mapAsync(
+                        1,
+                        pending -> reader.withOutcomes(topic, List.copyOf(pending.messages))
+                                .thenApply(all -> new MessageViews.Tailed(all, pending.passedOver)))
                 .map(tailed -> ServerSentEvent.create(Json.text(tailed), "messages"))
                 .keepAlive(HEARTBEAT_AFTER, ServerSentEvent::heartbeat);
     }
@@ -203,11 +205,14 @@ public final class MessagesApi implements Subject {
     // writing
 
     private Route write(HttpRequest request, String topic) {
-        return new JsonPost(GivenRecord.FIELDS).route(request, body -> record(request, topic, new GivenRecord(body))
-                .thenCompose(record -> encoded(request, new GivenRecord(body), record))
-                .thenCompose(record ->
-                        reader.write(existing(topic, Objects.requireNonNullElse(record.partition(), -1)), record))
-                .thenApply(Json::ok));
+        return new JsonPost(GivenRecord.FIELDS)
+                .route(
+                        request,
+                        body -> record(request, topic, new GivenRecord(body))
+                                .thenCompose(record -> encoded(request, new GivenRecord(body), record))
+                                .thenCompose(record -> reader.write(
+                                        existing(topic, Objects.requireNonNullElse(record.partition(), -1)), record))
+                                .thenApply(Json::ok));
     }
 
     /** An encoding keeps a thread and a parsed schema, as a reader does. */

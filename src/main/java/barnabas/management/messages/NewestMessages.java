@@ -79,7 +79,7 @@ final class NewestMessages implements Gathering {
     @Override
     public Map<Integer, Long> nextRound() {
         List<MessageViews.Message> newest = newest();
-        long newerThanMs = isFull(newest) ? newest.get(newest.size() - 1).timestampMs() : Long.MIN_VALUE;
+        long newerThanMs = isFull(newest) ? newest.getLast().timestampMs() : Long.MIN_VALUE;
         Set<MessageViews.Message> taken = Collections.newSetFromMap(new IdentityHashMap<>());
         taken.addAll(newest);
         Map<Integer, Search> open = new TreeMap<>(searches);

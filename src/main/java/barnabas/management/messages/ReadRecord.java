@@ -6,7 +6,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /** @param transactionalProducer null unless the record belongs to a transaction */
-record ReadRecord(ConsumerRecord<byte[], byte[]> record, @Nullable Long transactionalProducer, DecodedRecord decoded) {
+record ReadRecord(
+        ConsumerRecord<byte[], byte[]> record, @Nullable Long transactionalProducer, DecodedRecord decoded) {
     ReadRecord(ConsumerRecord<byte[], byte[]> record, @Nullable Long transactionalProducer) {
         this(record, transactionalProducer, DecodedRecord.NONE);
     }

@@ -9,7 +9,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a request that creates or changes a mirror. A field that is missing is null. */
-record MirrorFields(@Nullable String topics, @Nullable String exclude, @Nullable Long throttle) {
+record MirrorFields(
+        @Nullable String topics,
+        @Nullable String exclude,
+        @Nullable Long throttle) {
     static final Set<String> NAMES = Set.of("topics", "exclude", "throttle");
 
     /** @throws Refusal if a field is invalid */

@@ -61,7 +61,11 @@ public final class MirrorViews {
      * @param secondsLeft null while the lag does not shrink
      * @param lagSeconds the largest of any partition; null if none is known
      */
-    public record CopyProgress(long copiedOffsets, long lag, @Nullable Long secondsLeft, @Nullable Double lagSeconds) {}
+    public record CopyProgress(
+            long copiedOffsets,
+            long lag,
+            @Nullable Long secondsLeft,
+            @Nullable Double lagSeconds) {}
 
     /**
      * What is wrong with the copy of a topic.

@@ -58,22 +58,32 @@ public final class MirrorsApi implements Subject {
         PathMatcher1<String> mirror = api("mirrors").slash(PathMatchers.segment());
         return List.of(
                 get(api("mirrors"), requiresOnCluster(DESCRIBE, request -> respond(list()))),
-                post(api("mirrors"), requiresOnCluster(ALTER, request -> new JsonPost(MirrorCreation.FIELDS)
-                        .route(request, body -> create(request, body)))),
+                post(
+                        api("mirrors"),
+                        requiresOnCluster(
+                                ALTER,
+                                request -> new JsonPost(MirrorCreation.FIELDS)
+                                        .route(request, body -> create(request, body)))),
                 get(mirror, name -> requiresOnCluster(DESCRIBE, request -> respondLater(describe(name)))),
                 delete(mirror, name -> requiresOnCluster(ALTER, request -> respondLater(remove(request, name)))),
                 Endpoint.patch(
                         mirror,
-                        name -> requiresOnCluster(ALTER, request -> new JsonPost(MirrorFields.NAMES)
-                                .route(request, body -> update(request, name, MirrorFields.parse(body))))),
+                        name -> requiresOnCluster(
+                                ALTER,
+                                request -> new JsonPost(MirrorFields.NAMES)
+                                        .route(request, body -> update(request, name, MirrorFields.parse(body))))),
                 post(mirror.slash("promotion"), name -> requiresOnCluster(ALTER, request -> promote(request, name))));
     }
 
     private Route promote(HttpRequest request, String name) {
         FiniteDuration timeout = FiniteDuration.fromNanos(PROMOTION_MAX.toNanos());
-        return Directives.withRequestTimeout(timeout, () -> new JsonPost(PromotionRequest.FIELDS)
-                .route(request, body -> new MirrorPromotion(parts, controller, find(name), PromotionRequest.parse(body))
-                        .promote(request)));
+        return Directives.withRequestTimeout(
+                timeout,
+                () -> new JsonPost(PromotionRequest.FIELDS)
+                        .route(
+                                request,
+                                body -> new MirrorPromotion(parts, controller, find(name), PromotionRequest.parse(body))
+                                        .promote(request)));
     }
 
     private MirrorViews.Mirrors list() {

@@ -27,14 +27,20 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
     List<Route> routes() {
         return List.of(
                 Route.of("GET /schemas/ids/{id}", this::byId),
-                Route.of("GET /schemas/ids/{id}/schema", call -> permitted(call, call.id())
-                        .thenApply(entry -> RegistryJson.text(call.formOf(entry.schema())))),
-                Route.of("GET /schemas/ids/{id}/subjects", call -> versionsOf(call)
-                        .thenApply(versions ->
-                                RegistryJson.array(call.slice(VersionLists.distinct(versions.map(Version::subject)))))),
-                Route.of("GET /schemas/ids/{id}/versions", call -> versionsOf(call)
-                        .thenApply(versions ->
-                                RegistryJson.array(call.slice(versions).map(RegistryJson::subjectAndNumber)))),
+                Route.of(
+                        "GET /schemas/ids/{id}/schema",
+                        call -> permitted(call, call.id())
+                                .thenApply(entry -> RegistryJson.text(call.formOf(entry.schema())))),
+                Route.of(
+                        "GET /schemas/ids/{id}/subjects",
+                        call -> versionsOf(call)
+                                .thenApply(versions -> RegistryJson.array(
+                                        call.slice(VersionLists.distinct(versions.map(Version::subject)))))),
+                Route.of(
+                        "GET /schemas/ids/{id}/versions",
+                        call -> versionsOf(call)
+                                .thenApply(versions ->
+                                        RegistryJson.array(call.slice(versions).map(RegistryJson::subjectAndNumber)))),
                 Route.of("GET /schemas/guids/{guid}", this::byGuid),
                 Route.of("GET /schemas", this::all),
                 Route.constant("GET /schemas/types", SchemaType.values()));
@@ -51,9 +57,10 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
     }
 
     private CompletionStage<HttpResponse> byGuid(Call call) {
-        return cache.idOf(call.guid()).thenCompose(id -> permitted(call, id)
-                .thenApply(entry -> RegistryJson.ok(
-                        RegistryJson.schema(call, entry.schema(), entry.guid()).put("id", id))));
+        return cache.idOf(call.guid())
+                .thenCompose(id -> permitted(call, id)
+                        .thenApply(entry -> RegistryJson.ok(RegistryJson.schema(call, entry.schema(), entry.guid())
+                                .put("id", id))));
     }
 
     /** Rule R19: the user needs DESCRIBE on one subject that has the schema. */
@@ -75,8 +82,9 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
     }
 
     private CompletionStage<Source<Version, NotUsed>> versionsOf(Call call) {
-        return permitted(call, call.id()).thenCompose(entry -> new VersionLists(registry)
-                .readVisible(call, after -> new ListOfSchema(call.id(), call.visibility(), after)));
+        return permitted(call, call.id())
+                .thenCompose(entry -> new VersionLists(registry)
+                        .readVisible(call, after -> new ListOfSchema(call.id(), call.visibility(), after)));
     }
 
     private CompletionStage<HttpResponse> all(Call call) {
@@ -85,9 +93,12 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
                         call,
                         after -> new ListByPrefix(
                                 call.subjectPrefix(), call.visibilityOfList(), call.flag("latestOnly"), after))
-                .thenApply(versions -> RegistryJson.array(
-                                call.slice(versions).mapAsync(READS_AHEAD, version -> cache.get(version.id())
-                                        .thenApply(entry -> RegistryJson.version(call, version, entry.schema()))))
+                .thenApply(versions -> RegistryJson.array(call.slice(versions)
+                                .mapAsync(
+                                        READS_AHEAD,
+                                        version -> cache.get(version.id())
+                                                .thenApply(
+                                                        entry -> RegistryJson.version(call, version, entry.schema()))))
                         .addAttribute(ResponseBudget.HAS_SCHEMAS, true));
     }
 }

@@ -15,7 +15,8 @@ final class SchemaViews {
     record Subjects(List<SubjectSummary> subjects, @Nullable String next) {}
 
     /** The latest version of a subject. {@code topic} is null unless there is a topic whose keys or values have this subject. */
-    record SubjectSummary(String name, int version, int id, @Nullable String topic) {}
+    record SubjectSummary(
+            String name, int version, int id, @Nullable String topic) {}
 
     /** {@code versions} has the newest versions that are not soft-deleted, the oldest first. */
     record SubjectDetails(

@@ -73,14 +73,14 @@ public record SchemasApi(RegistryApi registry, ClusterView cluster, ActorSystem<
         SubjectAcls acls = new SubjectAcls(request);
         return new VersionLists(registry)
                 .read(key -> new ListByPrefix("", Visibility.LIVE, true, key))
-                .thenCompose(
-                        latest -> latest.filter(version -> version.subject().compareTo(after) > 0
+                .thenCompose(latest -> latest.filter(
+                                version -> version.subject().compareTo(after) > 0
                                         && version.subject().contains(part)
                                         && acls.maySee(version.subject()))
-                                .take(limit + 1L)
-                                .map(version -> new SchemaViews.SubjectSummary(
-                                        version.subject(), version.number(), version.id(), topicOf(version.subject())))
-                                .runWith(Sink.seq(), system))
+                        .take(limit + 1L)
+                        .map(version -> new SchemaViews.SubjectSummary(
+                                version.subject(), version.number(), version.id(), topicOf(version.subject())))
+                        .runWith(Sink.seq(), system))
                 .thenApply(found -> found.size() <= limit
                         ? new SchemaViews.Subjects(found, null)
                         : new SchemaViews.Subjects(

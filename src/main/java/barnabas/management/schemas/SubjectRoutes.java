@@ -41,11 +41,13 @@ record SubjectRoutes(RegistryApi registry, SchemaCache cache, Changes changes) {
                 Route.of("DELETE /subjects/{subject}", this::deleteSubject),
                 Route.of("GET /subjects/{subject}/versions", this::versions),
                 Route.of("POST /subjects/{subject}/versions", this::register),
-                Route.of("GET /subjects/{subject}/versions/{version}", call -> version(call)
-                        .thenApply(found -> respond(call, found))),
+                Route.of(
+                        "GET /subjects/{subject}/versions/{version}",
+                        call -> version(call).thenApply(found -> respond(call, found))),
                 Route.of("DELETE /subjects/{subject}/versions/{version}", this::deleteVersion),
-                Route.of("GET /subjects/{subject}/versions/{version}/schema", call -> version(call)
-                        .thenApply(found -> RegistryJson.text(call.formOf(found.schema())))),
+                Route.of(
+                        "GET /subjects/{subject}/versions/{version}/schema",
+                        call -> version(call).thenApply(found -> RegistryJson.text(call.formOf(found.schema())))),
                 Route.of("GET /subjects/{subject}/versions/{version}/referencedby", this::referrers),
                 Route.of("POST /compatibility/subjects/{subject}/versions", call -> check(call, null)),
                 Route.of(

@@ -36,7 +36,7 @@ record VersionLists(RegistryApi registry) {
         if (!last.hasMore()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        VersionKey after = last.versions().get(last.versions().size() - 1).key();
+        VersionKey after = last.versions().getLast().key();
         return registry.read(pageAfter.apply(after), VersionPage.class)
                 .thenApply(page -> Optional.of(Pair.create(page, page)));
     }

@@ -55,7 +55,7 @@ record VisibleSchemas(RegistryApi registry, SubjectAcls acls) implements SchemaS
             } else if (!page.hasMore()) {
                 return false;
             }
-            after = page.versions().get(page.versions().size() - 1).key();
+            after = page.versions().getLast().key();
         }
     }
 

@@ -43,8 +43,10 @@ public final class TieringViews {
 
     /** A partition whose leader has not reported is missing. The next page begins after {@code next}. */
     public record TieredTopic(
-            boolean tiered, List<TieredPartition> partitions, @Nullable Integer next, List<Integer> silent)
-            implements ViewReader.Extended {
+            boolean tiered,
+            List<TieredPartition> partitions,
+            @Nullable Integer next,
+            List<Integer> silent) implements ViewReader.Extended {
         public TieredTopic {
             partitions = List.copyOf(partitions);
         }

@@ -63,12 +63,12 @@ record LeaderRoute(MetadataCache metadata, Transfers transfers, Events auditLog)
     private static HttpResponse response(Errors outcome, int to) {
         return switch (outcome) {
             case NONE -> Json.ok(new TopicViews.Moved(to));
-            case PREFERRED_LEADER_NOT_AVAILABLE -> Json.failure(
-                    StatusCodes.CONFLICT, "Broker " + to + " is not in sync, or did not catch up in time.");
-            case REASSIGNMENT_IN_PROGRESS -> Json.failure(
-                    StatusCodes.CONFLICT, "The leadership is already being transferred. Try again.");
-            case LEADER_NOT_AVAILABLE, NOT_LEADER_OR_FOLLOWER, ELECTION_NOT_NEEDED -> Json.failure(
-                    StatusCodes.CONFLICT, "The partition has no leader at the moment. Try again.");
+            case PREFERRED_LEADER_NOT_AVAILABLE ->
+                Json.failure(StatusCodes.CONFLICT, "Broker " + to + " is not in sync, or did not catch up in time.");
+            case REASSIGNMENT_IN_PROGRESS ->
+                Json.failure(StatusCodes.CONFLICT, "The leadership is already being transferred. Try again.");
+            case LEADER_NOT_AVAILABLE, NOT_LEADER_OR_FOLLOWER, ELECTION_NOT_NEEDED ->
+                Json.failure(StatusCodes.CONFLICT, "The partition has no leader at the moment. Try again.");
             default -> Json.failure(StatusCodes.SERVICE_UNAVAILABLE, "The outcome is unknown: " + outcome.message());
         };
     }

@@ -14,7 +14,10 @@ final class TopicViews {
      * The next page begins after {@code next}, which is null on the last page. {@code silent} lists the brokers with
      * replicas of these topics that have not reported their usage. It is null below feature level 3, which has none.
      */
-    record Topics(List<TopicStanding> topics, @Nullable String next, @Nullable List<Integer> silent) {}
+    record Topics(
+            List<TopicStanding> topics,
+            @Nullable String next,
+            @Nullable List<Integer> silent) {}
 
     /** {@code underReplicated} and {@code leaderless} are numbers of partitions. */
     record TopicStanding(

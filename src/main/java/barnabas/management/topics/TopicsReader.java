@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 record TopicsReader(ClusterView cluster, ReplicaDirectory replicas) {
 
     /** Some topics of an image. The next page begins after {@code next}. */
-    record Page(MetadataImage image, List<TopicImage> topics, @Nullable String next) {}
+    record Page(
+            MetadataImage image,
+            List<TopicImage> topics,
+            @Nullable String next) {}
 
     /** The first {@code limit} wanted topics after the name {@code after}, in order of their names. */
     Page page(int limit, String after, Predicate<String> wanted) {

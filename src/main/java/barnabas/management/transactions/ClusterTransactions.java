@@ -91,25 +91,25 @@ final class ClusterTransactions {
         return service.withTimeout(ABORT_MAX)
                 .<Outcome>ask(coordinator(id), replyTo -> new TransactionsResponder.AbortTransaction(id, replyTo))
                 .handle((outcome, late) -> {
-                    switch (outcome == null ? Errors.REQUEST_TIMED_OUT : outcome.error()) {
-                        case NONE -> {
-                            return new TransactionViews.AbortedTransaction(id);
-                        }
+                    return switch (outcome == null ? Errors.REQUEST_TIMED_OUT : outcome.error()) {
+                        case NONE -> new TransactionViews.AbortedTransaction(id);
                         case TRANSACTIONAL_ID_NOT_FOUND -> throw unknown(id);
-                        case INVALID_TXN_STATE -> throw new Refusal(
-                                StatusCodes.CONFLICT,
-                                "The transaction of '" + id + "' has ended, or its end is decided already.");
-                        case NOT_COORDINATOR,
-                                COORDINATOR_LOAD_IN_PROGRESS,
-                                COORDINATOR_NOT_AVAILABLE -> throw coordinatorUnavailable(id);
-                        case CONCURRENT_TRANSACTIONS -> throw new Refusal(
-                                StatusCodes.SERVICE_UNAVAILABLE,
-                                "The transaction of '" + id + "' is ending, but some of its partitions have not"
-                                        + " confirmed that yet. Check whether each of them has a leader.");
-                        default -> throw new Refusal(
-                                StatusCodes.SERVICE_UNAVAILABLE,
-                                "It is unknown whether the transaction of '" + id + "' was aborted. Try again.");
-                    }
+                        case INVALID_TXN_STATE ->
+                            throw new Refusal(
+                                    StatusCodes.CONFLICT,
+                                    "The transaction of '" + id + "' has ended, or its end is decided already.");
+                        case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE ->
+                            throw coordinatorUnavailable(id);
+                        case CONCURRENT_TRANSACTIONS ->
+                            throw new Refusal(
+                                    StatusCodes.SERVICE_UNAVAILABLE,
+                                    "The transaction of '" + id + "' is ending, but some of its partitions have not"
+                                            + " confirmed that yet. Check whether each of them has a leader.");
+                        default ->
+                            throw new Refusal(
+                                    StatusCodes.SERVICE_UNAVAILABLE,
+                                    "It is unknown whether the transaction of '" + id + "' was aborted. Try again.");
+                    };
                 });
     }
 

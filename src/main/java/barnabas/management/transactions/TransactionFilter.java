@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param topic a topic in which the transaction must be open; null for any
  * @param partition a partition of the topic; -1 for any
  */
-record TransactionFilter(String contains, boolean open, long olderThanMs, @Nullable String topic, int partition) {
+record TransactionFilter(
+        String contains,
+        boolean open,
+        long olderThanMs,
+        @Nullable String topic,
+        int partition) {
     /** The open transactions of one partition. */
     static TransactionFilter openIn(String topic, int partition) {
         return new TransactionFilter("", true, 0, topic, partition);

@@ -12,7 +12,10 @@ final class TransactionViews {
      * The transactional ids of all brokers, in their order. {@code incomplete} is true while a broker does not answer,
      * or is still loading them. The next page begins after {@code next}.
      */
-    record Transactions(List<TransactionSummary> transactions, boolean incomplete, @Nullable String next) {}
+    record Transactions(
+            List<TransactionSummary> transactions,
+            boolean incomplete,
+            @Nullable String next) {}
 
     /**
      * {@code startedMs} is null if no transaction is open. {@code partitions} is the number of partitions in which the

@@ -98,14 +98,13 @@ record CertificateReader(Config node, CertificateCache certificates) {
                     file(ca.ca()),
                     read(ca.caPassword())));
         } catch (UnusableFile unusable) {
-            Setting<String> setting =
-                    switch (unusable.part()) {
-                        case CERTIFICATE -> files.certificate();
-                        case KEY -> files.key();
-                        case PASSWORD -> files.keyPassword();
-                        case CA -> ca.ca();
-                        case CA_PASSWORD -> ca.caPassword();
-                    };
+            Setting<String> setting = switch (unusable.part()) {
+                case CERTIFICATE -> files.certificate();
+                case KEY -> files.key();
+                case PASSWORD -> files.keyPassword();
+                case CA -> ca.ca();
+                case CA_PASSWORD -> ca.caPassword();
+            };
             throw setting.invalidValue(node, String.valueOf(unusable.getMessage()));
         } catch (IllegalArgumentException unusable) {
             throw files.certificate().invalidValue(node, String.valueOf(unusable.getMessage()));

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /** The settings of a {@code server.properties} while they are translated, and the translation so far. */
 final class KafkaFile {
-    private static final String FORMATTED = "  %-45s # %s";
-
     /** A line of Kafka's file. */
     record Entry(String key, String value) {
         List<String> list() {
@@ -68,7 +66,7 @@ final class KafkaFile {
      * @param source the key in Kafka's file
      */
     void write(String setting, String value, String source) {
-        lines.add(FORMATTED.formatted(setting + " = " + value, source));
+        lines.add("  %-45s # %s".formatted(setting + " = " + value, source));
     }
 
     /** The translation is printed and ends up in logs, so it refers to an environment variable for each password. */

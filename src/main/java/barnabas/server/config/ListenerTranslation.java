@@ -70,7 +70,7 @@ record ListenerTranslation(KafkaFile file, Supplier<String> ownHost) {
                                 : !ofControllers.contains(listener.name()))
                         .sorted(Comparator.comparing(listener -> listener.name().equals(ofBrokers)))
                         .toList();
-        if (listeners.size() > 1 && listeners.get(listeners.size() - 1).name().equals(ofBrokers)) {
+        if (listeners.size() > 1 && listeners.getLast().name().equals(ofBrokers)) {
             file.note("Brokers of Barnabas have their own ports for each other. Remove the listener "
                     + ofBrokers.toLowerCase(Locale.ROOT) + " if no client uses it.");
         }

@@ -145,10 +145,11 @@ final class SecurityTranslation {
                 .ifPresent(issuer -> writeShared(AccessRows.OAUTH_ISSUER, issuer, KafkaFile::quoted));
         take(ofMechanism, prefix, "sasl.oauthbearer.sub.claim.name")
                 .ifPresent(claim -> writeShared(AccessRows.OAUTH_PRINCIPAL_CLAIM, claim, KafkaFile::quoted));
-        take(ofMechanism, prefix, "sasl.oauthbearer.expected.audience").ifPresent(audiences -> audiences
-                .list()
-                .forEach(one ->
-                        writeShared(AccessRows.OAUTH_AUDIENCE, new Entry(audiences.key(), one), KafkaFile::quoted)));
+        take(ofMechanism, prefix, "sasl.oauthbearer.expected.audience")
+                .ifPresent(audiences -> audiences
+                        .list()
+                        .forEach(one -> writeShared(
+                                AccessRows.OAUTH_AUDIENCE, new Entry(audiences.key(), one), KafkaFile::quoted)));
         for (Setting<String> needed :
                 List.of(AccessRows.OAUTH_JWKS_URL, AccessRows.OAUTH_ISSUER, AccessRows.OAUTH_AUDIENCE)) {
             if (!shared.containsKey(needed.name())) {

@@ -82,12 +82,13 @@ final class UnusedVariables {
         Matcher ofKafka = OF_KAFKA.matcher(variable);
         if (ofKafka.matches()) {
             String key = ofKafka.group(1).toLowerCase(Locale.ROOT).replace('_', '.');
-            return Optional.ofNullable(REPLACEMENTS.get(key)).or(() -> Settings.ofFile()
-                    .filter(setting -> setting.brokerKeys().containsKey(key)
-                            || setting.aliases().stream()
-                                    .anyMatch(alias -> alias.kafka().equals(key)))
-                    .findFirst()
-                    .map(UnusedVariables::whereToSet));
+            return Optional.ofNullable(REPLACEMENTS.get(key))
+                    .or(() -> Settings.ofFile()
+                            .filter(setting -> setting.brokerKeys().containsKey(key)
+                                    || setting.aliases().stream()
+                                            .anyMatch(alias -> alias.kafka().equals(key)))
+                            .findFirst()
+                            .map(UnusedVariables::whereToSet));
         }
         Map<String, String> meant = new HashMap<>();
         Settings.ofFile()

@@ -87,8 +87,7 @@ public final class Network implements AutoCloseable {
                 These commands add the addresses until the machine restarts:
                   macOS: for address in %s; do sudo ifconfig lo0 alias $address up; done
                   Linux: sudo ip address add 127.0.0.2/8 dev lo
-                """
-                .formatted(addresses(brokers).collect(Collectors.joining(" ")));
+                """.formatted(addresses(brokers).collect(Collectors.joining(" ")));
     }
 
     private static Stream<String> addresses(int brokers) {

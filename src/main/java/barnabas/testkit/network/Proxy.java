@@ -196,7 +196,7 @@ final class Proxy implements AutoCloseable {
 
         /** A client that has noticed the end of a broker must be refused when it connects again. */
         private void ended(Socket from) {
-            if (from == dialed) {
+            if (from.equals(dialed)) {
                 network.onBrokerDisconnected(Proxy.this);
             }
         }

@@ -20,8 +20,7 @@ public record Report(Map<Entry, List<Trial>> trials) {
 
     private static final String RATIOS = "ratios.svg";
 
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             # Barnabas beside Apache Kafka, and our goals
 
             A ratio is Barnabas's figure divided by Apache Kafka's in the same pair. The brackets contain its 95 % interval
@@ -30,8 +29,7 @@ public record Report(Map<Entry, List<Trial>> trials) {
             file of its row, beside this page.
             """;
 
-    private static final String GOALS =
-            """
+    private static final String GOALS = """
             | row | figure | Barnabas | Apache Kafka | ratio | minimum | aim | |
             | --- | --- | --- | --- | --- | --- | --- | --- |
             """;
@@ -63,8 +61,8 @@ public record Report(Map<Entry, List<Trial>> trials) {
     public String text() {
         StringBuilder text = new StringBuilder(HEAD);
         text.append('\n').append(GOALS);
-        trials.forEach(
-                (entry, ofRow) -> entry.goals().forEach(goal -> text.append(line(entry, Judged.of(goal, ofRow)))));
+        trials.forEach((entry, ofRow) ->
+                entry.goals().forEach(goal -> text.append(line(entry, Judged.of(goal, ofRow)))));
         if (trials.values().stream().anyMatch(ofRow -> !ofRow.isEmpty())) {
             text.append("\n![Ratios of all rows](").append(RATIOS).append(")\n");
         }

@@ -72,7 +72,7 @@ public final class Results {
         List<Trial> all = all(row);
         return all.isEmpty()
                 ? List.of()
-                : counting(all, contenders, all.get(all.size() - 1).build());
+                : counting(all, contenders, all.getLast().build());
     }
 
     /** The pairs that need not be measured again: those of this build and origin that are not void. */

@@ -89,8 +89,9 @@ class ResultsTest {
             append("b1", session, 0, BARNABAS, 2);
             append("b1", session, 0, KAFKA, 1);
         }
-        assertThat(results.counting("row", TWO)).hasSize(2).allMatch(trial -> trial.session()
-                .equals("2026-01-02"));
+        assertThat(results.counting("row", TWO))
+                .hasSize(2)
+                .allMatch(trial -> trial.session().equals("2026-01-02"));
     }
 
     @Test

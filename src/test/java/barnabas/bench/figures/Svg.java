@@ -13,6 +13,7 @@ final class Svg {
         this.height = height;
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
     private Svg element(String format, Object... arguments) {
         elements.append(String.format(Locale.ROOT, format, arguments)).append('\n');
         return this;

@@ -15,7 +15,7 @@ import org.HdrHistogram.Histogram;
 public record ProbeOutput(String fault, String histogram) {
     /** Reads the last line. */
     public static ProbeOutput parse(List<String> lines) throws JsonProcessingException {
-        return new ObjectMapper().readValue(lines.get(lines.size() - 1), ProbeOutput.class);
+        return new ObjectMapper().readValue(lines.getLast(), ProbeOutput.class);
     }
 
     public Histogram latencies() {

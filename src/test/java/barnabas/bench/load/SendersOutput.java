@@ -14,6 +14,6 @@ import java.util.List;
 public record SendersOutput(long acked, long failed, double perSecond, String because) {
     /** Reads the last line. */
     public static SendersOutput parse(List<String> lines) throws JsonProcessingException {
-        return new ObjectMapper().readValue(lines.get(lines.size() - 1), SendersOutput.class);
+        return new ObjectMapper().readValue(lines.getLast(), SendersOutput.class);
     }
 }

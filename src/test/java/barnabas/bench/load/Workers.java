@@ -91,8 +91,8 @@ public final class Workers implements AutoCloseable {
         this.confirmations = confirmations;
         for (int i = 0; i < plan.consumers(); i++) {
             boolean isFirst = i == 0;
-            threads.add(
-                    new Thread(() -> run(consumer(bootstrap, group, plan.settings()), topic, isFirst), "worker-" + i));
+            threads.add(new Thread(
+                    () -> run(consumer(bootstrap, group, plan.settings()), topic, isFirst), "worker-" + i));
         }
         threads.forEach(Thread::start);
     }

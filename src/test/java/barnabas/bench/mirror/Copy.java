@@ -32,23 +32,6 @@ final class Copy implements AutoCloseable {
     /** The heap and the collector of {@code connect-mirror-maker.sh}. */
     private static final List<String> MIRROR_MAKER_JVM = List.of("-Xms256m", "-Xmx2g", "-XX:+UseG1GC");
 
-    /** All that MirrorMaker needs besides its defaults. The source has only one broker for internal topics. */
-    private static final String LEAST_CONFIG =
-            """
-            clusters = kafka, barnabas
-            kafka.bootstrap.servers = %s
-            barnabas.bootstrap.servers = %s
-            kafka->barnabas.enabled = true
-            topics = orders
-            replication.policy.class = org.apache.kafka.connect.mirror.IdentityReplicationPolicy
-            replication.factor = -1
-            offset-syncs.topic.replication.factor = -1
-            heartbeats.topic.replication.factor = -1
-            offset.storage.replication.factor = -1
-            config.storage.replication.factor = -1
-            status.storage.replication.factor = -1
-            """;
-
     enum Copier {
         MIRROR,
         MIRROR_MAKER_WITH_DEFAULTS,
@@ -75,12 +58,29 @@ final class Copy implements AutoCloseable {
     void begin(Copier copier) throws Exception {
         switch (copier) {
             case MIRROR -> TestMirror.create(brokers, "old", source.bootstrap(), TOPIC);
-            case MIRROR_MAKER_WITH_DEFAULTS -> startMirrorMaker(
-                    LEAST_CONFIG.formatted(source.bootstrap(), brokers.bootstrap()));
-            case MIRROR_MAKER_AS_IN_THE_MANUAL -> startMirrorMaker(
-                    MirrorMaker.config(source, brokers) + "barnabas->kafka.enabled = false\n");
+            case MIRROR_MAKER_WITH_DEFAULTS -> startMirrorMaker(leastConfig(source.bootstrap(), brokers.bootstrap()));
+            case MIRROR_MAKER_AS_IN_THE_MANUAL ->
+                startMirrorMaker(MirrorMaker.config(source, brokers) + "barnabas->kafka.enabled = false\n");
         }
         awaitOffsets(1);
+    }
+
+    /** All that MirrorMaker needs besides its defaults. The source has only one broker for internal topics. */
+    private static String leastConfig(String kafka, String barnabas) {
+        return """
+            clusters = kafka, barnabas
+            kafka.bootstrap.servers = %s
+            barnabas.bootstrap.servers = %s
+            kafka->barnabas.enabled = true
+            topics = orders
+            replication.policy.class = org.apache.kafka.connect.mirror.IdentityReplicationPolicy
+            replication.factor = -1
+            offset-syncs.topic.replication.factor = -1
+            heartbeats.topic.replication.factor = -1
+            offset.storage.replication.factor = -1
+            config.storage.replication.factor = -1
+            status.storage.replication.factor = -1
+            """.formatted(kafka, barnabas);
     }
 
     private void startMirrorMaker(String config) throws Exception {

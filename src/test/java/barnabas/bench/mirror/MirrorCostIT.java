@@ -238,8 +238,9 @@ class MirrorCostIT {
                     Node emptied = copy.brokers().node(3);
                     emptied.kill();
                     Folders.delete(emptied.dataDir());
-                    await().ignoreExceptions().until(() -> copy.brokers().describe(TOPIC).partitions().stream()
-                            .allMatch(partition -> partition.isr().size() == 2));
+                    await().ignoreExceptions()
+                            .until(() -> copy.brokers().describe(TOPIC).partitions().stream()
+                                    .allMatch(partition -> partition.isr().size() == 2));
                     long begun = System.nanoTime();
                     emptied.start();
                     copy.brokers().awaitInSync(TOPIC, Copy.WAIT_MAX);

@@ -20,8 +20,7 @@ public final class Publication {
     static final String README_BEGIN = "<!-- mvn -Pbench verify writes from here -->\n";
     static final String README_END = "<!-- to here -->\n";
 
-    private static final String LEGEND =
-            """
+    private static final String LEGEND = """
             Each figure is the median of at least five turns. *Flushing* says who puts a record on disk before it
             acknowledges it. A *tuned* Apache Kafka has fewer threads, and `broker.session.timeout.ms=3000`.""";
 
@@ -82,8 +81,7 @@ public final class Publication {
                 and all settings. Each turn is a line of JSON in the file that its row links to.
 
                     mvn -Pbench verify %s
-                """
-                .formatted(kafka, origin().commit(), dates(), origin().machine(), LEGEND, origin().options());
+                """.formatted(kafka, origin().commit(), dates(), origin().machine(), LEGEND, origin().options());
     }
 
     private Origin origin() {

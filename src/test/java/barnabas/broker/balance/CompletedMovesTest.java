@@ -65,7 +65,7 @@ class CompletedMovesTest {
 
         List<CompletedMoves.MovingPartition> first = CompletedMoves.underWay(all, partition -> true, null);
         assertThat(first).hasSize(CompletedMoves.PARTITIONS_MAX);
-        TopicPartition last = first.get(first.size() - 1).name();
+        TopicPartition last = first.getLast().name();
         assertThat(CompletedMoves.underWay(all, partition -> true, last))
                 .hasSize(CompletedMoves.PARTITIONS_MAX)
                 .extracting(move -> move.partition().partition())

@@ -40,9 +40,8 @@ class HandOverTest {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "snapshot" -> new Replica.Snapshot(1, leading, leading, 0, 0, 0, 0, 0, 0);
                     case "producedMs" -> producedMs;
-                    case "handOver" -> leading
-                            ? begin()
-                            : fail("hand-over requested from a replica that does not lead");
+                    case "handOver" ->
+                        leading ? begin() : fail("hand-over requested from a replica that does not lead");
                     case "transfer" -> {
                         asked.add((BrokerId) arguments[0]);
                         yield CompletableFuture.completedFuture(Errors.PREFERRED_LEADER_NOT_AVAILABLE);

@@ -37,9 +37,10 @@ class SchemaCacheTest {
     }
 
     private void read(int... ids) {
-        IntStream.of(ids).forEach(id -> assertThat(
-                        cache.get(id).toCompletableFuture().join().schema())
-                .isEqualTo(SCHEMA));
+        IntStream.of(ids)
+                .forEach(id -> assertThat(
+                                cache.get(id).toCompletableFuture().join().schema())
+                        .isEqualTo(SCHEMA));
     }
 
     @Test

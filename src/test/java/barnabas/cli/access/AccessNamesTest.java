@@ -87,11 +87,7 @@ class AccessNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     --deny --operation read --topic pay.*           | write --topic 'pay.' --prefix
                     --operation read --topic .*                     | write --topic '*' for all
                     --operation read --topic a;b                    | a topic's name has
@@ -110,11 +106,7 @@ class AccessNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     --user kim --producer --topic a --group g            | --producer makes no ACL for --group
                     --user kim --producer --topic a --cluster            | --producer makes no ACL for --cluster
                     --user kim --consumer --topic a --transactional-id t | makes no ACL for --transactional-id

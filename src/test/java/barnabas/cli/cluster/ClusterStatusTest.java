@@ -31,9 +31,7 @@ class ClusterStatusTest {
         var status = ClusterStatusCommand.status(
                 "castle", 1, List.of(TWO, ONE), List.of(topic), Map.of(1, Set.of(new TopicPartition("orders", 0))));
 
-        assertThat(ClusterStatusCommand.text(status))
-                .isEqualTo(
-                        """
+        assertThat(ClusterStatusCommand.text(status)).isEqualTo("""
                         Cluster castle, controller 1
                         BROKER  ADDRESS   RACK  STATE    LEADS  REPLICAS  IN-SYNC  OFFLINE
                         1       one:9092  a     online   2      2         2        1

@@ -24,8 +24,9 @@ class BootstrapAddressTest {
     @ValueSource(strings = {"", "host", ":9092", "host:", "host:0", "host:65536", "host:x", "::1:9092", "a:1,"})
     void anythingButHostAndPortIsWrongUsage(String text) {
         assertThatThrownBy(() -> BootstrapAddress.parse(text))
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.exitCode())
-                        .isEqualTo(2))
+                .isInstanceOfSatisfying(
+                        CommandFailure.class,
+                        failure -> assertThat(failure.exitCode()).isEqualTo(2))
                 .hasMessageContaining("is not HOST:PORT");
     }
 

@@ -39,8 +39,9 @@ class KeyedLineTest {
     @Test
     void anEmptySeparatorIsWrongUsage() {
         assertThatThrownBy(() -> ProduceCommand.separator(""))
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.exitCode())
-                        .isEqualTo(2));
+                .isInstanceOfSatisfying(
+                        CommandFailure.class,
+                        failure -> assertThat(failure.exitCode()).isEqualTo(2));
     }
 
     private static KeyedLine split(String line, String separator) {

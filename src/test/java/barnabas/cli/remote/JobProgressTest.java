@@ -15,8 +15,10 @@ class JobProgressTest {
     void aLongJobSaysEveryTenSecondsHowMuchTimeIsLeft() {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         JobProgress progress = new JobProgress(
-                new PrintStream(said, true, UTF_8), "restored", 1 << 30, () -> Duration.ofSeconds(seconds)
-                        .toNanos());
+                new PrintStream(said, true, UTF_8),
+                "restored",
+                1 << 30,
+                () -> Duration.ofSeconds(seconds).toNanos());
 
         for (seconds = 1; seconds <= 12; seconds++) {
             progress.add(8 << 20);

@@ -99,8 +99,9 @@ class SchemaCommandsTest {
                         "/subjects/a-person/versions",
                         bodyWithReference(record("Person", field("home", "Address")), "Address", "z-address"))
                 .ok();
-        List.of(11, 12, 13).forEach(variant -> source.register("copied-value", order(variant))
-                .ok());
+        List.of(11, 12, 13)
+                .forEach(variant ->
+                        source.register("copied-value", order(variant)).ok());
         int highest =
                 source.get("/subjects/copied-value/versions/3").ok().path("id").asInt();
         List.of(

@@ -112,8 +112,9 @@ class FetcherTest {
     private static String said(Asked asked) {
         FetchRequestData request = (FetchRequestData) asked.body();
         Map<Integer, Long> offsets = new HashMap<>();
-        request.topics().forEach(topic -> topic.partitions()
-                .forEach(partition -> offsets.put(partition.partition(), partition.fetchOffset())));
+        request.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> offsets.put(partition.partition(), partition.fetchOffset())));
         return asked.port() + " " + offsets + " wait=" + request.maxWaitMs();
     }
 

@@ -62,16 +62,21 @@ class ShareConsumptionTest {
     @BeforeEach
     void join() {
         brokers.script(ApiKeys.METADATA, (port, asked) -> TestMetadata.orders(TOPIC, 2, leader, leader))
-                .script(ApiKeys.FIND_COORDINATOR, (port, asked) -> new FindCoordinatorResponseData()
-                        .setCoordinators(List.of(new FindCoordinatorResponseData.Coordinator().setNodeId(2))))
-                .script(ApiKeys.SHARE_GROUP_HEARTBEAT, (port, asked) -> new ShareGroupHeartbeatResponseData()
-                        .setErrorCode(heartbeatError.code())
-                        .setMemberEpoch(1)
-                        .setHeartbeatIntervalMs(1000)
-                        .setAssignment(new ShareGroupHeartbeatResponseData.Assignment()
-                                .setTopicPartitions(List.of(new ShareGroupHeartbeatResponseData.TopicPartitions()
-                                        .setTopicId(TOPIC)
-                                        .setPartitions(assignment)))));
+                .script(
+                        ApiKeys.FIND_COORDINATOR,
+                        (port, asked) -> new FindCoordinatorResponseData()
+                                .setCoordinators(List.of(new FindCoordinatorResponseData.Coordinator().setNodeId(2))))
+                .script(
+                        ApiKeys.SHARE_GROUP_HEARTBEAT,
+                        (port, asked) -> new ShareGroupHeartbeatResponseData()
+                                .setErrorCode(heartbeatError.code())
+                                .setMemberEpoch(1)
+                                .setHeartbeatIntervalMs(1000)
+                                .setAssignment(new ShareGroupHeartbeatResponseData.Assignment()
+                                        .setTopicPartitions(
+                                                List.of(new ShareGroupHeartbeatResponseData.TopicPartitions()
+                                                        .setTopicId(TOPIC)
+                                                        .setPartitions(assignment)))));
         consumption = new ShareConsumption(
                 loop,
                 brokers,
@@ -352,8 +357,10 @@ class ShareConsumptionTest {
                 brokers.next(),
                 new ShareFetchResponseData.PartitionData().setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
 
-        assertThat(failures).singleElement().satisfies(failure -> assertThat(failure.message())
-                .isEqualTo("partition=orders-0 cannot be read: error=TOPIC_AUTHORIZATION_FAILED"));
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure.message())
+                        .isEqualTo("partition=orders-0 cannot be read: error=TOPIC_AUTHORIZATION_FAILED"));
     }
 
     @Test

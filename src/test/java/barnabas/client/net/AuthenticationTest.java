@@ -150,8 +150,10 @@ class AuthenticationTest {
     @Test
     void aBrokerThatDoesNotKnowThePasswordIsRejected() {
         fake.script(ApiKeys.SASL_HANDSHAKE, (port, question) -> new SaslHandshakeResponseData());
-        fake.script(ApiKeys.SASL_AUTHENTICATE, (port, question) -> new SaslAuthenticateResponseData()
-                .setAuthBytes("r=mine,s=QSXCR+Q6sek8bf92,i=4096".getBytes(StandardCharsets.UTF_8)));
+        fake.script(
+                ApiKeys.SASL_AUTHENTICATE,
+                (port, question) -> new SaslAuthenticateResponseData()
+                        .setAuthBytes("r=mine,s=QSXCR+Q6sek8bf92,i=4096".getBytes(StandardCharsets.UTF_8)));
         client("SCRAM-SHA-256", "pears").addTopics(Set.of("orders"));
         loop.settle();
         assertThat(broken).hasSize(1);
@@ -184,13 +186,16 @@ class AuthenticationTest {
 
     @Test
     void anUnsupportedMechanismIsReportedWithTheSupportedOnes() {
-        fake.script(ApiKeys.SASL_HANDSHAKE, (port, question) -> new SaslHandshakeResponseData()
-                .setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())
-                .setMechanisms(List.of("SCRAM-SHA-512")));
+        fake.script(
+                ApiKeys.SASL_HANDSHAKE,
+                (port, question) -> new SaslHandshakeResponseData()
+                        .setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())
+                        .setMechanisms(List.of("SCRAM-SHA-512")));
         client("PLAIN", "pears").addTopics(Set.of("orders"));
         loop.settle();
-        assertThat(broken).singleElement().satisfies(failure -> assertThat(failure.message())
-                .contains("sasl.mechanism=PLAIN", "SCRAM-SHA-512"));
+        assertThat(broken)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure.message()).contains("sasl.mechanism=PLAIN", "SCRAM-SHA-512"));
     }
 
     @Test
@@ -298,8 +303,9 @@ class AuthenticationTest {
         client(() -> CompletableFuture.failedFuture(new SaslAuthenticationException("wrong secret")))
                 .addTopics(Set.of("orders"));
         loop.settle();
-        assertThat(broken).singleElement().satisfies(failure -> assertThat(failure.message())
-                .contains("wrong secret"));
+        assertThat(broken)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure.message()).contains("wrong secret"));
     }
 
     private static Call coordinator() {

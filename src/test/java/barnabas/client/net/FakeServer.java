@@ -40,8 +40,9 @@ public final class FakeServer implements AutoCloseable {
     /** The response to Metadata requests, unless the test sets another one. */
     public MetadataResponseData metadata() {
         MetadataResponseData response = TestMetadata.orders(ORDERS, partitions, 1, 5);
-        response.brokers().forEach(each -> each.setHost(server.getInetAddress().getHostAddress())
-                .setPort(server.getLocalPort()));
+        response.brokers()
+                .forEach(each ->
+                        each.setHost(server.getInetAddress().getHostAddress()).setPort(server.getLocalPort()));
         return response;
     }
 

@@ -68,9 +68,11 @@ class RecordSenderTest {
     void listen() {
         fake.listen(9001, 9002)
                 .script(ApiKeys.METADATA, (port, asked) -> metadata())
-                .script(ApiKeys.INIT_PRODUCER_ID, (port, asked) -> new InitProducerIdResponseData()
-                        .setProducerId(producerId++)
-                        .setProducerEpoch((short) 0));
+                .script(
+                        ApiKeys.INIT_PRODUCER_ID,
+                        (port, asked) -> new InitProducerIdResponseData()
+                                .setProducerId(producerId++)
+                                .setProducerEpoch((short) 0));
     }
 
     private MetadataResponseData metadata() {
@@ -175,9 +177,11 @@ class RecordSenderTest {
 
     @Test
     void afterItsLastEpochAProducerRequestsAnotherId() {
-        fake.script(ApiKeys.INIT_PRODUCER_ID, (port, asked) -> new InitProducerIdResponseData()
-                .setProducerId(producerId++)
-                .setProducerEpoch((short) (Short.MAX_VALUE - 1)));
+        fake.script(
+                ApiKeys.INIT_PRODUCER_ID,
+                (port, asked) -> new InitProducerIdResponseData()
+                        .setProducerId(producerId++)
+                        .setProducerEpoch((short) (Short.MAX_VALUE - 1)));
         send("a");
         for (int i = 0; i < 2; i++) {
             fake.next().answer(answer(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, -1));

@@ -97,9 +97,11 @@ class TransactionSessionTest {
                     response.coordinators().add(new Coordinator().setKey("t").setNodeId(1));
                     return response;
                 })
-                .script(ApiKeys.INIT_PRODUCER_ID, (port, asked) -> new InitProducerIdResponseData()
-                        .setProducerId(7)
-                        .setProducerEpoch((short) 3))
+                .script(
+                        ApiKeys.INIT_PRODUCER_ID,
+                        (port, asked) -> new InitProducerIdResponseData()
+                                .setProducerId(7)
+                                .setProducerEpoch((short) 3))
                 .script(ApiKeys.ADD_OFFSETS_TO_TXN, (port, asked) -> {
                     heard.add("add group");
                     return new AddOffsetsToTxnResponseData();

@@ -82,9 +82,10 @@ class TransactionCoordinatorTest {
         ActorRef<PartitionCoordinator.Command> started = KIT.spawn(
                 new CoordinatorKinds(Map.of(PARTITION.topic(), transactions), running, Instant::now, System::nanoTime)
                         .coordinator(PARTITION, () -> log));
-        Awaitility.await("the coordinator serves").until(() -> ask(new TransactionRequest.Describe("none"))
-                .toString()
-                .contains("errorCode=" + Errors.TRANSACTIONAL_ID_NOT_FOUND.code()));
+        Awaitility.await("the coordinator serves")
+                .until(() -> ask(new TransactionRequest.Describe("none"))
+                        .toString()
+                        .contains("errorCode=" + Errors.TRANSACTIONAL_ID_NOT_FOUND.code()));
         return started;
     }
 

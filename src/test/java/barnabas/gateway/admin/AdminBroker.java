@@ -183,16 +183,18 @@ public final class AdminBroker implements AutoCloseable {
     }
 
     private void bringToLife(MetadataImage image) {
-        image.topics().values().forEach(topic -> topic.partitions().forEach(partition -> {
-            TopicPartition name = new TopicPartition(topic.name(), partition.partition());
-            if (replicas.find(name) == null) {
-                PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
-                replicas.opened(new MemoryReplica(name, topic.id()).onTransfer(to -> {
-                    leaders.leads(id, to.value(), 9, to.value());
-                    return Errors.NONE;
+        image.topics()
+                .values()
+                .forEach(topic -> topic.partitions().forEach(partition -> {
+                    TopicPartition name = new TopicPartition(topic.name(), partition.partition());
+                    if (replicas.find(name) == null) {
+                        PartitionId id = new PartitionId(topic.name(), partition.partition(), topic.id());
+                        replicas.opened(new MemoryReplica(name, topic.id()).onTransfer(to -> {
+                            leaders.leads(id, to.value(), 9, to.value());
+                            return Errors.NONE;
+                        }));
+                    }
                 }));
-            }
-        }));
     }
 
     MemoryReplica replica(PartitionId partition) {

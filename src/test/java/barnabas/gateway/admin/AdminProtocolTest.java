@@ -289,10 +289,12 @@ class AdminProtocolTest {
         var resource = new IncrementalAlterConfigsRequestData.AlterConfigsResource()
                 .setResourceType(ConfigResource.Type.TOPIC.id())
                 .setResourceName(topic);
-        replacement(topic, kibibytes).configs().forEach(config -> resource.configs()
-                .add(new IncrementalAlterConfigsRequestData.AlterableConfig()
-                        .setName(config.name())
-                        .setValue(config.value())));
+        replacement(topic, kibibytes)
+                .configs()
+                .forEach(config -> resource.configs()
+                        .add(new IncrementalAlterConfigsRequestData.AlterableConfig()
+                                .setName(config.name())
+                                .setValue(config.value())));
         return resource;
     }
 

@@ -12,7 +12,7 @@ class SharedCatchUpTest {
     private final List<CompletableFuture<Void>> questions = new ArrayList<>();
     private final SharedCatchUp catchUp = new SharedCatchUp(() -> {
         questions.add(new CompletableFuture<>());
-        return questions.get(questions.size() - 1);
+        return questions.getLast();
     });
 
     @Test

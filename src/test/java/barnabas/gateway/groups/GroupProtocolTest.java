@@ -151,8 +151,9 @@ class GroupProtocolTest {
                 .isZero();
         var described = ask(
                 version, new DescribeGroupsRequestData().setGroups(List.of(group)), new DescribeGroupsResponseData());
-        assertThat(described.groups()).singleElement().matches(found -> found.groupState()
-                .equals("Stable"));
+        assertThat(described.groups())
+                .singleElement()
+                .matches(found -> found.groupState().equals("Stable"));
         var listed = ask(version, new ListGroupsRequestData(), new ListGroupsResponseData());
         assertThat(listed.groups()).anyMatch(found -> found.groupId().equals(group));
         var leave = new LeaveGroupRequestData().setGroupId(group);
@@ -193,8 +194,9 @@ class GroupProtocolTest {
                         new ConsumerGroupDescribeResponseData())
                 .groups();
         assertThat(described.get(0).groupState()).isEqualTo("Stable");
-        assertThat(described.get(0).members()).singleElement().matches(member -> member.memberId()
-                .equals("m-1"));
+        assertThat(described.get(0).members())
+                .singleElement()
+                .matches(member -> member.memberId().equals("m-1"));
         assertThat(Errors.forCode(described.get(1).errorCode())).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
         var listed =
                 ask(5, new ListGroupsRequestData().setTypesFilter(List.of("Consumer")), new ListGroupsResponseData());

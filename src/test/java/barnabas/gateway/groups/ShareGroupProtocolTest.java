@@ -163,8 +163,9 @@ class ShareGroupProtocolTest {
     private static Stream<String> offsets(DescribeShareGroupOffsetsResponseGroup group) {
         assertThat(group.errorCode()).isZero();
         return group.topics().stream()
-                .flatMap(topic -> topic.partitions().stream().map(each -> "%s-%d start=%d lag=%d"
-                        .formatted(topic.topicName(), each.partitionIndex(), each.startOffset(), each.lag())));
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(each -> "%s-%d start=%d lag=%d"
+                                .formatted(topic.topicName(), each.partitionIndex(), each.startOffset(), each.lag())));
     }
 
     /** Rule Q9. */

@@ -145,8 +145,9 @@ class TxnOffsetCommitProtocolTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void offsetsAreCommittedWithTheTransactionInEveryVersion(int version) {
-        Awaitility.await("the coordinator has loaded its groups").until(() -> commit(version, "t", version)
-                .equals(List.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION)));
+        Awaitility.await("the coordinator has loaded its groups")
+                .until(() ->
+                        commit(version, "t", version).equals(List.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION)));
         assertThat(COORDINATORS
                         .endTransaction(PARTITION, new EndRequest(version, (short) 0, true, 1, false, 1, 1))
                         .toCompletableFuture()

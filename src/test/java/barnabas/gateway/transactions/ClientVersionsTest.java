@@ -58,10 +58,7 @@ class ClientVersionsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             # client                  | InitProducerId | AddPartitionsToTxn | AddOffsetsToTxn | Produce | TxnOffsetCommit | EndTxn
             Java 2.8                  | 4              | 3                  | 3               | 9       | 3               | 3
             Java 3.9                  | 5              | 3                  | 4               | 11      | 4               | 4

@@ -35,14 +35,14 @@ final class ClientFaults {
     }
 
     private static Set<Finding> ofConsumer(Library library, Situation situation) {
-        boolean stalls =
-                switch (library) {
-                    case JAVA, LIBRDKAFKA -> situation == Situation.TOPIC_CREATED_AGAIN;
-                    case KAFKA_PYTHON, KAFKAJS -> false;
-                    case PLATFORMATIC -> situation == Situation.TOPIC_CREATED_AGAIN
-                            || situation == Situation.ADDED_PARTITIONS
-                            || situation.losesBroker();
-                };
+        boolean stalls = switch (library) {
+            case JAVA, LIBRDKAFKA -> situation == Situation.TOPIC_CREATED_AGAIN;
+            case KAFKA_PYTHON, KAFKAJS -> false;
+            case PLATFORMATIC ->
+                situation == Situation.TOPIC_CREATED_AGAIN
+                        || situation == Situation.ADDED_PARTITIONS
+                        || situation.losesBroker();
+        };
         return stalls ? Set.of(Finding.STALLED) : NONE;
     }
 }

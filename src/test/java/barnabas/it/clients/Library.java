@@ -25,16 +25,17 @@ enum Library {
     /** Installs the library unless it is there, and starts its program. */
     Program start(Path output, List<String> arguments) throws Exception {
         return switch (this) {
-            case JAVA -> run(
-                    output,
-                    Map.of("CLASSPATH", System.getProperty("java.class.path")),
-                    List.of(
-                            "java",
-                            "-Xmx128m",
-                            "-XX:TieredStopAtLevel=1",
-                            "-XX:+UseSerialGC",
-                            JavaClientProgram.class.getName()),
-                    arguments);
+            case JAVA ->
+                run(
+                        output,
+                        Map.of("CLASSPATH", System.getProperty("java.class.path")),
+                        List.of(
+                                "java",
+                                "-Xmx128m",
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                JavaClientProgram.class.getName()),
+                        arguments);
             case LIBRDKAFKA -> python(output, "librdkafka.py", arguments);
             case KAFKA_PYTHON -> python(output, "kafka_python.py", arguments);
             case KAFKAJS -> node(output, "kafkajs", "kafkajs.js", arguments);

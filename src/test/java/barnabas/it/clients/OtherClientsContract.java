@@ -64,10 +64,12 @@ abstract class OtherClientsContract {
     }
 
     Stream<Arguments> situations() {
-        return IntStream.rangeClosed(1, RUNS).boxed().flatMap(run -> Stream.of(Situation.values())
-                .filter(situation -> situation.name().matches(SITUATIONS))
-                .filter(situation -> situation != Situation.PROMOTED_TOPIC || hasMirrors())
-                .map(situation -> Arguments.of(situation, run)));
+        return IntStream.rangeClosed(1, RUNS)
+                .boxed()
+                .flatMap(run -> Stream.of(Situation.values())
+                        .filter(situation -> situation.name().matches(SITUATIONS))
+                        .filter(situation -> situation != Situation.PROMOTED_TOPIC || hasMirrors())
+                        .map(situation -> Arguments.of(situation, run)));
     }
 
     @ParameterizedTest

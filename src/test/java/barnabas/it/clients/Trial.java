@@ -59,9 +59,11 @@ final class Trial implements AutoCloseable {
         for (ContractClient client : clients) {
             client.send(0, FIRST_RECORDS);
         }
-        waitUntil(PATIENCE, () -> clients.stream()
-                .allMatch(client -> haveResults(client, ContractClient.PRODUCERS, FIRST_RECORDS)
-                        && !client.reported("read").isEmpty()));
+        waitUntil(
+                PATIENCE,
+                () -> clients.stream()
+                        .allMatch(client -> haveResults(client, ContractClient.PRODUCERS, FIRST_RECORDS)
+                                && !client.reported("read").isEmpty()));
     }
 
     /**
@@ -72,8 +74,11 @@ final class Trial implements AutoCloseable {
         int perPartition = ContractClient.PRODUCERS.size() * ALL_RECORDS;
         clients.forEach(client -> cluster.clients().fill(client.topic(), partitions, perPartition));
         String last = "read m" + (perPartition - 1);
-        waitUntil(PATIENCE, () -> clients.stream()
-                .allMatch(client -> Collections.frequency(client.program().lines(), last) >= partitions));
+        waitUntil(
+                PATIENCE,
+                () -> clients.stream()
+                        .allMatch(
+                                client -> Collections.frequency(client.program().lines(), last) >= partitions));
     }
 
     void forgetFirstRecords() {
@@ -85,8 +90,10 @@ final class Trial implements AutoCloseable {
         for (ContractClient client : clients) {
             client.send(FIRST_RECORDS, ALL_RECORDS);
         }
-        waitUntil(PATIENCE, () -> clients.stream()
-                .anyMatch(client -> haveResults(client, ContractClient.PRODUCERS, FIRST_RECORDS + 10)));
+        waitUntil(
+                PATIENCE,
+                () -> clients.stream()
+                        .anyMatch(client -> haveResults(client, ContractClient.PRODUCERS, FIRST_RECORDS + 10)));
     }
 
     /** Waits for the end of the cases, and compares what the clients report with the topics. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,8 +60,9 @@ class ApacheKafkaIT {
                         .atMost(Duration.ofSeconds(60))
                         .until(() -> workload.history().known(0) > 100);
                 Node leader = cluster.leader("faults", 0);
-                List<? extends Node> others =
-                        cluster.nodes().stream().filter(node -> node != leader).toList();
+                List<? extends Node> others = cluster.nodes().stream()
+                        .filter(node -> !Objects.equals(node, leader))
+                        .toList();
                 for (Node node : others) {
                     node.pause();
                 }

@@ -117,9 +117,11 @@ class BadCasesIT {
         for (int id : new int[] {2, 3}) {
             cluster.node(id).launch();
         }
-        await("the brokers log the missing voter").atMost(SERVES_MAX).untilAsserted(() -> assertThat(
-                        cluster.node(2).log() + cluster.node(3).log())
-                .contains("this broker waits for its cluster: voters [1] of [1, 2, 3] are missing"));
+        await("the brokers log the missing voter")
+                .atMost(SERVES_MAX)
+                .untilAsserted(
+                        () -> assertThat(cluster.node(2).log() + cluster.node(3).log())
+                                .contains("this broker waits for its cluster: voters [1] of [1, 2, 3] are missing"));
         cluster.node(1).start();
         cluster.node(2).awaitStarted();
         cluster.node(3).awaitStarted();

@@ -50,10 +50,11 @@ class BalanceCommandIT {
 
         cluster.broker(lost).kill();
 
-        await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        CommandRun.of("cluster balance" + management).out())
-                .contains("Broker " + lost + " is gone.")
-                .containsPattern("Stuck:(?s).*orders-1 +broker-gone: "));
+        await().pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(
+                                CommandRun.of("cluster balance" + management).out())
+                        .contains("Broker " + lost + " is gone.")
+                        .containsPattern("Stuck:(?s).*orders-1 +broker-gone: "));
         assertThat(CommandRun.of(doctor).out())
                 .contains("BAD  balance: stuck repairs", "BAD  broker " + lost + ": it is gone")
                 .containsOnlyOnce("BAD  seeds: ")

@@ -146,14 +146,17 @@ class BalancingIT {
                 plan -> plan.path("moving").findValuesAsText("topic").contains(ARCHIVE));
         Node controller = cluster.controller();
         controller.kill();
-        awaitPlan("the next controller knows the moves", plan -> !plan.path("moving")
-                .isEmpty());
+        awaitPlan(
+                "the next controller knows the moves",
+                plan -> !plan.path("moving").isEmpty());
         controller.start();
         limitCopies(50 << 20);
 
         // A broker that was away for long has been replaced, and gets its share again.
-        JsonNode done = awaitPlan("all is even", plan -> Stream.of("moves", "moving", "stuck")
-                .allMatch(list -> plan.path(list).isEmpty()));
+        JsonNode done = awaitPlan(
+                "all is even",
+                plan -> Stream.of("moves", "moving", "stuck")
+                        .allMatch(list -> plan.path(list).isEmpty()));
         IntSummaryStatistics counts =
                 replicas(done, "now").stream().mapToInt(Integer::intValue).summaryStatistics();
         assertThat(counts.getMax() - counts.getMin()).as(done.toString()).isLessThanOrEqualTo(1);

@@ -42,9 +42,11 @@ class ClockLeapIT {
             int leader = cluster.leader(TOPIC, 0).id();
 
             set(leader, "+3650d");
-            await("the broker doubts its clock").atMost(Duration.ofSeconds(30)).until(() -> cluster.broker(leader)
-                    .get("/api/events?kind=clock-doubted")
-                    .contains("3650 days ahead"));
+            await("the broker doubts its clock")
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> cluster.broker(leader)
+                            .get("/api/events?kind=clock-doubted")
+                            .contains("3650 days ahead"));
             Thread.sleep(1000); // ten looks of retention
             set(leader, "+0");
             await("the broker trusts its clock again")

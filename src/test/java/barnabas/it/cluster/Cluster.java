@@ -384,10 +384,11 @@ public final class Cluster implements AutoCloseable {
      * or coordinator moves unless a broker dies.
      */
     public void electPreferredLeaders() {
-        await().ignoreExceptions().until(() -> admin().electLeaders(ElectionType.PREFERRED, null)
-                .partitions()
-                .get(15, TimeUnit.SECONDS)
-                .isEmpty());
+        await().ignoreExceptions()
+                .until(() -> admin().electLeaders(ElectionType.PREFERRED, null)
+                        .partitions()
+                        .get(15, TimeUnit.SECONDS)
+                        .isEmpty());
     }
 
     @Override

@@ -230,15 +230,18 @@ class ConsoleIT {
     @Order(7)
     void theOverviewShowsAKilledBrokerWithinSeconds() throws Exception {
         open("/");
-        soon("the overview shows all brokers").until(() -> browser.texts(".figures dd"), figures -> figures.get(0)
-                .equals("3 of 3"));
+        soon("the overview shows all brokers")
+                .until(
+                        () -> browser.texts(".figures dd"),
+                        figures -> figures.get(0).equals("3 of 3"));
         soon("the stream of events is open").until(browser::hasOpenStream);
 
         List<String> before = browser.texts(EVENTS);
         long killed = System.nanoTime();
         cluster.node(3).kill();
-        soon("an event is shown").until(() -> browser.texts(EVENTS).stream()
-                .anyMatch(row -> !before.contains(row) && row.contains("broker 3")));
+        soon("an event is shown")
+                .until(() -> browser.texts(EVENTS).stream()
+                        .anyMatch(row -> !before.contains(row) && row.contains("broker 3")));
         long eventMs = millisSince(killed);
         soon("the number of brokers changes")
                 .until(() -> browser.texts(".figures dd").contains("2 of 3"));
@@ -248,8 +251,9 @@ class ConsoleIT {
         assertThat(eventMs).as("milliseconds until the event is shown").isLessThan(EVENT_SHOWN_WITHIN.toMillis());
         assertThat(countMs).as("milliseconds until the number changes").isLessThan(COUNT_SHOWN_WITHIN.toMillis());
         assertThat(browser.complaints()).isEmpty();
-        soon("the findings name the broker").until(() -> browser.texts("#findings .bad, #findings .warn").stream()
-                .anyMatch(finding -> finding.contains("broker")));
+        soon("the findings name the broker")
+                .until(() -> browser.texts("#findings .bad, #findings .warn").stream()
+                        .anyMatch(finding -> finding.contains("broker")));
         browser.photograph("failover");
     }
 

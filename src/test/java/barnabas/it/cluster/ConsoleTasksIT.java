@@ -295,8 +295,9 @@ class ConsoleTasksIT {
         try (Consumer<byte[], byte[]> member =
                 clients.consumer(Map.of("group.id", group, "auto.offset.reset", "earliest"))) {
             member.subscribe(List.of("orders"));
-            await("the member reads").pollInSameThread().until(() -> !member.poll(Duration.ofMillis(100))
-                    .isEmpty());
+            await("the member reads")
+                    .pollInSameThread()
+                    .until(() -> !member.poll(Duration.ofMillis(100)).isEmpty());
             member.commitSync();
             open("/groups");
             browser.follow("a[href^='/groups/kitchen']");

@@ -7,6 +7,7 @@ import barnabas.it.Clients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -63,7 +64,7 @@ class FailoverTrialsIT {
 
     private AckGaps writer(Map<String, Object> settings) {
         workload.write("writer", settings, 500);
-        return workload.writers().get(workload.writers().size() - 1).gaps();
+        return workload.writers().getLast().gaps();
     }
 
     private void awaitAcks(AckGaps gaps) {
@@ -96,7 +97,7 @@ class FailoverTrialsIT {
         return cluster.describe(TOPIC).partitions().stream()
                 .filter(info -> info.leader() != null)
                 .map(info -> cluster.node(info.leader().id()))
-                .filter(node -> (node == chief) == controller)
+                .filter(node -> node.equals(chief) == controller)
                 .findFirst()
                 .orElseGet(() -> cluster.leader(TOPIC, 0));
     }
@@ -124,7 +125,7 @@ class FailoverTrialsIT {
         AckGaps gaps = writer(Workload.DEFAULTS);
         for (int trial = 0; trial < trials; trial++) {
             Node victim = leaderWhenCalm(gaps, controllers);
-            boolean asWanted = !controllers || victim == cluster.controller();
+            boolean asWanted = !controllers || Objects.equals(victim, cluster.controller());
             long gap = gap(gaps, victim, Node::kill);
             if (asWanted) {
                 all.add(gap);
@@ -210,7 +211,7 @@ class FailoverTrialsIT {
             // The producer must not connect to the paused broker first, because it would wait for the response.
             Clients others = new Clients(
                     cluster.nodes().stream()
-                            .filter(node -> node != victim)
+                            .filter(node -> !Objects.equals(node, victim))
                             .map(Node::bootstrap)
                             .collect(Collectors.joining(",")),
                     cluster.clients().access());

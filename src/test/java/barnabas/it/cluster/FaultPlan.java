@@ -118,7 +118,7 @@ final class FaultPlan {
             Collections.sort(bag);
             Collections.shuffle(bag, random);
         }
-        Fault first = bag.remove(bag.size() - 1);
+        Fault first = bag.removeLast();
         boolean two = random.nextDouble() < SECOND && !ALONE.contains(first);
         Fault[] seconds = Arrays.stream(Fault.values())
                 .filter(fault -> SECONDS.contains(fault) && kinds.contains(fault))

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** Carries out faults on a cluster, and undoes them. */
@@ -175,10 +176,11 @@ final class Faults {
                 isolate(leader, BETWEEN_BROKERS);
                 network.holdBoth(Way.CLIENTS, leader.id(), Channel.KAFKA);
             }
-            case DELAYS -> others.forEach(other -> {
-                network.delay(leader.id(), other.id(), DELAY, BETWEEN_BROKERS);
-                network.delay(other.id(), leader.id(), DELAY, BETWEEN_BROKERS);
-            });
+            case DELAYS ->
+                others.forEach(other -> {
+                    network.delay(leader.id(), other.id(), DELAY, BETWEEN_BROKERS);
+                    network.delay(other.id(), leader.id(), DELAY, BETWEEN_BROKERS);
+                });
             case RESETS -> {
                 for (long ms = 0; ms < lasts.toMillis(); ms += RESET_EVERY.toMillis()) {
                     others.forEach(other -> network.reset(leader.id(), other.id(), BETWEEN_BROKERS));
@@ -194,7 +196,7 @@ final class Faults {
     void isolate(Node node, Channel... channels) {
         touched.add(node);
         for (Node other : cluster.nodes()) {
-            if (other != node) {
+            if (!Objects.equals(other, node)) {
                 cluster.network().holdBoth(node.id(), other.id(), channels);
             }
         }

@@ -82,8 +82,10 @@ class GroupSizesIT {
         client.send(frames.toByteArray());
         for (int i = 0; i < requests.size(); i++) {
             OffsetCommitResponseData response = client.receive(COMMIT_VERSION, i, new OffsetCommitResponseData());
-            response.topics().forEach(topic -> topic.partitions()
-                    .forEach(partition -> assertThat(partition.errorCode()).isZero()));
+            response.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(partition ->
+                                    assertThat(partition.errorCode()).isZero()));
         }
     }
 

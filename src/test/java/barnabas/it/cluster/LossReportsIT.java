@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +50,7 @@ class LossReportsIT {
      */
     private void awaitAnotherLeader() {
         Node other = cluster.nodes().stream()
-                .filter(node -> node != leader)
+                .filter(node -> !Objects.equals(node, leader))
                 .findFirst()
                 .orElseThrow();
         await("another broker is the leader")
@@ -98,14 +99,16 @@ class LossReportsIT {
 
     @Test
     void brokersThatAreCutOffFromEachOtherLearnTheLeadersFromAThirdOne() {
-        List<? extends Node> others =
-                cluster.nodes().stream().filter(node -> node != leader).toList();
+        List<? extends Node> others = cluster.nodes().stream()
+                .filter(node -> !Objects.equals(node, leader))
+                .toList();
         Node cutOff = others.get(0);
         Node third = others.get(1);
         cluster.network().holdBoth(leader.id(), cutOff.id(), Channel.LINK);
 
-        await("the leader has noticed the missing follower").atMost(ELECTED_MAX).until(() -> inSync(third)
-                .equals(Set.of(leader.id(), third.id())));
+        await("the leader has noticed the missing follower")
+                .atMost(ELECTED_MAX)
+                .until(() -> inSync(third).equals(Set.of(leader.id(), third.id())));
         await("the third broker has relayed the leader")
                 .atMost(Duration.ofSeconds(2))
                 .until(() -> partition(cutOff).at("/leader").asInt() == leader.id()

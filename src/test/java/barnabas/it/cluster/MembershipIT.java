@@ -138,10 +138,11 @@ class MembershipIT {
         String broker = "broker " + leader.id();
         String why = "why " + topic + "-0 --management 127.0.0.1:"
                 + cluster.broker(other.id()).managementPort();
-        await("another broker leads").pollInterval(Duration.ofMillis(200)).untilAsserted(() -> assertThat(
-                        CommandRun.of(why).out())
-                .contains(broker + cause + "; membership: " + broker + " " + membership)
-                .containsPattern("is led by broker [^" + leader.id() + "]"));
+        await("another broker leads")
+                .pollInterval(Duration.ofMillis(200))
+                .untilAsserted(() -> assertThat(CommandRun.of(why).out())
+                        .contains(broker + cause + "; membership: " + broker + " " + membership)
+                        .containsPattern("is led by broker [^" + leader.id() + "]"));
     }
 
     private void awaitRejoined() {

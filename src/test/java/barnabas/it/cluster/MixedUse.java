@@ -65,11 +65,12 @@ final class MixedUse implements AutoCloseable {
                         Map.of(new TopicPartition(TOPIC, 0), Optional.of(new NewPartitionReassignment(replicas))))
                 .all()
                 .get();
-        await("the move has ended").until(() -> cluster.admin()
-                .listPartitionReassignments()
-                .reassignments()
-                .get()
-                .isEmpty());
+        await("the move has ended")
+                .until(() -> cluster.admin()
+                        .listPartitionReassignments()
+                        .reassignments()
+                        .get()
+                        .isEmpty());
         cluster.awaitInSync(TOPIC, Duration.ofMinutes(1));
         cluster.electPreferredLeaders();
     }

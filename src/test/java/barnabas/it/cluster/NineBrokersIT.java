@@ -124,8 +124,9 @@ class NineBrokersIT {
         JsonNode found = await("all brokers report their events")
                 .atMost(TIMEOUT)
                 .ignoreExceptions()
-                .until(() -> get("/api/events?kind=replicas-moved&limit=1000"), answer -> answer.get("silent")
-                        .isEmpty());
+                .until(
+                        () -> get("/api/events?kind=replicas-moved&limit=1000"),
+                        answer -> answer.get("silent").isEmpty());
         return found.get("events").findParents("cause");
     }
 

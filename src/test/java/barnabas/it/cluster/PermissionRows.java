@@ -180,13 +180,13 @@ final class PermissionRows {
                 () -> new ProduceRequestData()
                         .setAcks((short) 1)
                         .setTimeoutMs(1000)
-                        .setTopicData(new ProduceRequestData.TopicProduceDataCollection(
-                                List.of(new ProduceRequestData.TopicProduceData()
+                        .setTopicData(new ProduceRequestData.TopicProduceDataCollection(List.of(
+                                        new ProduceRequestData.TopicProduceData()
                                                 .setName(TOPIC)
                                                 .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData()
                                                         .setRecords(MemoryRecords.withRecords(
                                                                 Compression.NONE, new SimpleRecord(new byte[1]))))))
-                                        .iterator())),
+                                .iterator())),
                 topic(WRITE));
         row(
                 ApiKeys.FETCH,

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.assertj.core.api.ThrowingConsumer;
@@ -95,7 +96,8 @@ class PowerCutIT {
         List<String> acknowledged = new ArrayList<>();
         Node old = leaderWithUncommittedEnd(acknowledged);
         FlushLogView flushLog = cluster.flushLog(old);
-        Node next = await("another broker is the leader").until(() -> cluster.leader(TRUNCATED, 0), now -> now != old);
+        Node next = await("another broker is the leader")
+                .until(() -> cluster.leader(TRUNCATED, 0), now -> !Objects.equals(now, old));
         try (Producer<byte[], byte[]> producer = new Clients(next.bootstrap()).producer(Workload.DEFAULTS)) {
             // Without a committed record at its offset, the old leader could be elected again and commit its end.
             send(producer, acknowledged);

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** The commands that an operator runs in a recovery. */
@@ -42,7 +43,7 @@ public final class RecoverCommand {
     public static Ended recoverAlone(Cluster cluster, Node survivor) throws Exception {
         List<String> options = new ArrayList<>(List.of("--unsafe", "--yes"));
         for (Node lost : cluster.nodes()) {
-            if (lost != survivor) {
+            if (!Objects.equals(lost, survivor)) {
                 Folders.delete(lost.dataDir());
                 options.add("--lost=" + lost.id());
             }

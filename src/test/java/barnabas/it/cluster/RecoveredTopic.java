@@ -179,13 +179,15 @@ final class RecoveredTopic {
         List<String> replaced = new ArrayList<>(expected.values().stream()
                 .filter(value -> value.contains(REUSED_KEY))
                 .toList());
-        replaced.remove(replaced.size() - 1);
+        replaced.removeLast();
         // Closes the segment with the value that stays, because compaction does not read the active one.
         write(1);
         cluster.configureTopic(name(), Map.of("cleanup.policy", "compact"));
-        await("each replica has removed " + replaced).ignoreExceptions().until(() -> cluster.nodes().stream()
-                .map(node -> new String(LiveFiles.contents(node.partitionFolder(name(), 0)), ISO_8859_1))
-                .allMatch(bytes -> replaced.stream().noneMatch(bytes::contains)));
+        await("each replica has removed " + replaced)
+                .ignoreExceptions()
+                .until(() -> cluster.nodes().stream()
+                        .map(node -> new String(LiveFiles.contents(node.partitionFolder(name(), 0)), ISO_8859_1))
+                        .allMatch(bytes -> replaced.stream().noneMatch(bytes::contains)));
         cluster.configureTopic(name(), Map.of("cleanup.policy", "delete"));
         expected.values().removeAll(new HashSet<>(replaced));
     }

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -121,7 +122,7 @@ class RecoveryProceduresIT {
                 machine.fail(
                         Machine.Call.FLUSH, Machine.Errno.EIO, leader.dataDir().toString());
                 use.writeInTransaction();
-                await("another broker leads").until(() -> cluster.leader(TOPIC, 0) != leader);
+                await("another broker leads").until(() -> !Objects.equals(cluster.leader(TOPIC, 0), leader));
                 machine.repair();
             });
         }
@@ -142,7 +143,7 @@ class RecoveryProceduresIT {
         cluster.flushLog(broker).awaitEmptyCache();
         broker.kill();
         List<Path> segments = LiveFiles.segmentFiles(broker.partitionFolder(TOPIC, 0));
-        Path last = segments.get(segments.size() - 1);
+        Path last = segments.getLast();
         // A torn batch whose beginning is missing, and whose value is a later batch.
         byte[] batch = Files.readAllBytes(segmentWithRecords(broker));
         ByteBuffer.wrap(batch).putLong(0, 1000);

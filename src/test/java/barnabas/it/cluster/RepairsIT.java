@@ -89,9 +89,10 @@ class RepairsIT {
 
         cluster.node(3).kill();
         throttleBrokerFour(100 << 20);
-        await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        balance("").out())
-                .contains("the old replica stays until broker 3 is back or replaced"));
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(balance("").out())
+                        .contains("the old replica stays until broker 3 is back or replaced"));
         assertThat(ids(partition("moved").isr())).containsOnly(1, 2, 4);
 
         cluster.node(3).start();
@@ -105,8 +106,9 @@ class RepairsIT {
         balance("--mode repair").succeeded();
         cluster.node(3).kill();
         awaitReplicas("placed", 1, 2, 4);
-        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> assertThat(voters())
-                .containsOnly(1, 2, 4));
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(voters()).containsOnly(1, 2, 4));
 
         balance("--mode off").succeeded();
         cluster.node(3).start();

@@ -50,8 +50,10 @@ class ReplicaLimitIT {
             try (Consumer<byte[], byte[]> consumer = cluster.clients().consumer(Map.of())) {
                 assertThat(consumer.partitionsFor("automatic")).isEmpty();
             }
-            await("a broker logs why the topic is missing").until(() -> cluster.nodes().stream()
-                    .anyMatch(node -> node.log().contains("topic=automatic is not created automatically: Broker")));
+            await("a broker logs why the topic is missing")
+                    .until(() -> cluster.nodes().stream()
+                            .anyMatch(node ->
+                                    node.log().contains("topic=automatic is not created automatically: Broker")));
 
             // The first transactional producer needs a further internal topic.
             try (Producer<byte[], byte[]> producer = cluster.clients().producer(Map.of("transactional.id", "first"))) {

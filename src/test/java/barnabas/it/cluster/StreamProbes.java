@@ -75,25 +75,27 @@ record StreamProbes(Cluster cluster, Probes probes, ActorSystem system) {
         probes.add(
                 "our commits",
                 PARTITIONS,
-                committed -> watch(
-                        Consumer.committableSource(consumer().withGroupId("committers"), Subscriptions.topics(INPUT))
-                                .map(message -> message.committableOffset())
-                                .via(Committer.batchFlow(
-                                        CommitterSettings.create(system).withMaxInterval(Probes.INTERVAL)))
-                                .runForeach(
-                                        batch -> batch.getOffsets()
-                                                .keySet()
-                                                .forEach(each -> committed.accept(
-                                                        each.topicPartition().partition())),
-                                        system)));
+                committed -> watch(Consumer.committableSource(
+                                consumer().withGroupId("committers"), Subscriptions.topics(INPUT))
+                        .map(message -> message.committableOffset())
+                        .via(Committer.batchFlow(
+                                CommitterSettings.create(system).withMaxInterval(Probes.INTERVAL)))
+                        .runForeach(
+                                batch -> batch.getOffsets()
+                                        .keySet()
+                                        .forEach(each -> committed.accept(
+                                                each.topicPartition().partition())),
+                                system)));
         probes.add(
                 "our share source",
                 PARTITIONS,
-                accepted ->
-                        watch(Consumer.shareSource(consumer().withGroupId("our-workers"), Subscriptions.topics(INPUT))
-                                .mapAsyncUnordered(8, message -> message.accept()
+                accepted -> watch(Consumer.shareSource(
+                                consumer().withGroupId("our-workers"), Subscriptions.topics(INPUT))
+                        .mapAsyncUnordered(
+                                8,
+                                message -> message.accept()
                                         .handle((done, lost) -> message.record().partition()))
-                                .runForeach(accepted::accept, system)));
+                        .runForeach(accepted::accept, system)));
         probes.add("our transactions", PARTITIONS, read -> {
             watch(Transactional.source(consumer().withGroupId("copiers"), Subscriptions.topics(INPUT))
                     .map(message -> ProducerMessage.single(

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -116,7 +117,7 @@ class TieredIT {
         assertThat(cluster.offset(PARTITION, OffsetSpec.forTimestamp(middle.timestamp())))
                 .isEqualTo(middle.offset());
         assertThat(cluster.offset(PARTITION, OffsetSpec.maxTimestamp()))
-                .isEqualTo(records.get(records.size() - 1).offset());
+                .isEqualTo(records.getLast().offset());
         assertThat(cluster.offset(PARTITION, OffsetSpec.earliest())).isZero();
         assertThat(cluster.offset(PARTITION, OffsetSpec.latestTiered()))
                 .isEqualTo(cluster.offset(PARTITION, OffsetSpec.latest()) - 1);
@@ -193,7 +194,7 @@ class TieredIT {
         assertThat(bytesOn(wiped)).isLessThan(10_000);
         await("the wiped broker leads").until(() -> {
             cluster.electPreferredLeaders();
-            return cluster.leader(TOPIC, 0) == wiped;
+            return Objects.equals(cluster.leader(TOPIC, 0), wiped);
         });
 
         assertThat(readCommitted()).extracting(TieredIT::value).isEqualTo(COMMITTED);
@@ -236,7 +237,7 @@ class TieredIT {
                         == null);
         await("the new broker leads").until(() -> {
             cluster.electPreferredLeaders();
-            return cluster.leader(TOPIC, 0) == added;
+            return Objects.equals(cluster.leader(TOPIC, 0), added);
         });
 
         assertThat(bytesOn(added)).isLessThan(10_000);
@@ -270,8 +271,9 @@ class TieredIT {
         write(1);
 
         BrokerProcess leader = cluster.broker(cluster.leader(TOPIC, 0).id());
-        await("the leader names it").until(() -> leader.get("/api/events?kind=store-not-shared")
-                .contains("brokers [" + stranger.id() + "]"));
+        await("the leader names it")
+                .until(() ->
+                        leader.get("/api/events?kind=store-not-shared").contains("brokers [" + stranger.id() + "]"));
         assertThat(cluster.offset(PARTITION, OffsetSpec.earliestLocal())).isEqualTo(localStart);
         await().untilAsserted(() ->
                 assertThat(leader.get("/api/doctor")).contains("brokers [" + stranger.id() + "] do not see"));

@@ -93,8 +93,9 @@ class TransactionFailoverIT {
             history.end();
             try (Reader ignored = new Reader(
                     "end", cluster.clients(), COMMITTED, history.readsOf(TOPIC), TOPIC, PARTITIONS, none -> false)) {
-                await("all committed records are read").until(() -> committed.keySet().stream()
-                        .allMatch(partition -> history.hasRead("end", partition, committed.get(partition))));
+                await("all committed records are read")
+                        .until(() -> committed.keySet().stream()
+                                .allMatch(partition -> history.hasRead("end", partition, committed.get(partition))));
             }
         }
         assertThat(history.verdict().clean()).as(history.verdict().toString()).isTrue();

@@ -214,8 +214,10 @@ final class TransactionWorkload implements AutoCloseable {
     }
 
     private boolean haveRead(Map<TopicPartition, Long> known) {
-        return readers.entrySet().stream().allMatch(reader -> partitions(reader.getValue()).stream()
-                .allMatch(partition -> history.hasRead(reader.getKey().name(), partition, known.get(partition))));
+        return readers.entrySet().stream()
+                .allMatch(reader -> partitions(reader.getValue()).stream()
+                        .allMatch(
+                                partition -> history.hasRead(reader.getKey().name(), partition, known.get(partition))));
     }
 
     /** What each client does, and which partitions readers have not read. */

@@ -3,6 +3,7 @@ package barnabas.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,7 +48,7 @@ class UnreachableTrialsIT {
         long began = System.nanoTime();
         failure.begin();
         cluster.nodes().stream()
-                .filter(other -> other != node)
+                .filter(other -> !Objects.equals(other, node))
                 .forEach(other -> members.awaitUnreachable(other, address));
         return Duration.ofNanos(System.nanoTime() - began).toMillis();
     }

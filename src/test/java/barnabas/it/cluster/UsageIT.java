@@ -62,8 +62,9 @@ class UsageIT {
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer())) {
             worker.subscribe(List.of(topic));
-            await("a job arrives").pollInSameThread().until(() -> !worker.poll(Duration.ofMillis(100))
-                    .isEmpty());
+            await("a job arrives")
+                    .pollInSameThread()
+                    .until(() -> !worker.poll(Duration.ofMillis(100)).isEmpty());
         }
     }
 

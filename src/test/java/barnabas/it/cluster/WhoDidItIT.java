@@ -64,8 +64,10 @@ class WhoDidItIT {
         await().pollDelay(Duration.ZERO)
                 .untilAsserted(() -> assertThat(kinds(user, query)).containsExactlyInAnyOrder(expected));
         for (String kind : expected) {
-            await().pollDelay(Duration.ZERO).untilAsserted(() -> assertThat(logs())
-                    .containsPattern("barnabas.audit User:" + user + " caused " + kind + " .*address=127.0.0.1"));
+            await().pollDelay(Duration.ZERO)
+                    .untilAsserted(() -> assertThat(logs())
+                            .containsPattern(
+                                    "barnabas.audit User:" + user + " caused " + kind + " .*address=127.0.0.1"));
         }
     }
 

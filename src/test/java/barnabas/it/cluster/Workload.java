@@ -87,8 +87,9 @@ public final class Workload implements AutoCloseable {
     /** Waits until each reader gets records from all its partitions. */
     void awaitReads() {
         long now = System.nanoTime();
-        await("each reader gets records").until(() -> readers.stream()
-                .allMatch(reader -> reader.asClient().hasWorkedSince().test(now)));
+        await("each reader gets records")
+                .until(() -> readers.stream()
+                        .allMatch(reader -> reader.asClient().hasWorkedSince().test(now)));
     }
 
     /** Watches the writers and readers that have been added so far. */

@@ -101,7 +101,7 @@ record CopyingClient(Brokers brokers, String name, Set<CoordinatorType> needed) 
         List<ConsumerRecord<byte[], byte[]>> records = brokers.clients()
                 .readAll(topic, Map.of("isolation.level", "read_committed"))
                 .get(0);
-        return records.get(records.size() - 1).offset();
+        return records.getLast().offset();
     }
 
     private static long committed(Admin admin, String group, String topic) throws Exception {

@@ -80,9 +80,10 @@ class MirrorMakerIT {
                 int first = application.written();
                 try (Program mirrorMaker =
                         startMirrorMaker(MirrorMaker.config(kafka, barnabas) + MirrorMaker.backAfterAMirror())) {
-                    await().atMost(MirrorMaker.COPIED_MAX).untilAsserted(() -> assertThat(mirrorMaker.lines())
-                            .filteredOn(line -> line.contains("Resetting offset for partition " + TOPIC))
-                            .hasSizeGreaterThanOrEqualTo(PARTITIONS));
+                    await().atMost(MirrorMaker.COPIED_MAX)
+                            .untilAsserted(() -> assertThat(mirrorMaker.lines())
+                                    .filteredOn(line -> line.contains("Resetting offset for partition " + TOPIC))
+                                    .hasSizeGreaterThanOrEqualTo(PARTITIONS));
                     application.startWriting(barnabas.clients());
                     application.startReading(barnabas.clients());
                     awaitOffsets(mirrorMaker, kafka.clients(), first / PARTITIONS + 1);
@@ -126,13 +127,14 @@ class MirrorMakerIT {
     /** Waits until the group has larger offsets than this one in all partitions. */
     private static void awaitOffsets(Program mirrorMaker, Clients clients, long offset) {
         try (Admin admin = clients.admin()) {
-            await().atMost(MirrorMaker.COPIED_MAX).untilAsserted(() -> assertThat(admin.listConsumerGroupOffsets(GROUP)
-                            .partitionsToOffsetAndMetadata()
-                            .get()
-                            .values())
-                    .as(mirrorMaker::output)
-                    .hasSize(PARTITIONS)
-                    .allMatch(committed -> committed.offset() > offset));
+            await().atMost(MirrorMaker.COPIED_MAX)
+                    .untilAsserted(() -> assertThat(admin.listConsumerGroupOffsets(GROUP)
+                                    .partitionsToOffsetAndMetadata()
+                                    .get()
+                                    .values())
+                            .as(mirrorMaker::output)
+                            .hasSize(PARTITIONS)
+                            .allMatch(committed -> committed.offset() > offset));
         }
     }
 

@@ -83,8 +83,7 @@ class SchemaClientsIT {
         Supplier<String> outputs = () -> programs.stream().map(Program::output).collect(Collectors.joining("\n"));
         programs.get(0).write(orders);
         await().failFast(() -> assertThat(programs).as(outputs).allMatch(Program::isAlive))
-                .untilAsserted(() -> assertThat(
-                                programs.get(programs.size() - 1).lines())
+                .untilAsserted(() -> assertThat(programs.getLast().lines())
                         .as(outputs)
                         .containsAll(
                                 orders.stream().map(order -> "bill " + order).toList()));

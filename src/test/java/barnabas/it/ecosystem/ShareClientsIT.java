@@ -106,14 +106,15 @@ class ShareClientsIT {
 
         assertThat(Set.copyOf(workload.results())).isEqualTo(Set.copyOf(workload.expected()));
         String group = workload.inputs();
-        await().ignoreExceptions().untilAsserted(() -> assertThat(brokers.cluster()
-                        .admin()
-                        .listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
-                        .partitionsToOffsetInfo(group)
-                        .get(30, TimeUnit.SECONDS)
-                        .values())
-                .as(program::output)
-                .hasSize(PARTITIONS)
-                .allSatisfy(offsets -> assertThat(offsets.lag()).contains(0L)));
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(brokers.cluster()
+                                .admin()
+                                .listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                                .partitionsToOffsetInfo(group)
+                                .get(30, TimeUnit.SECONDS)
+                                .values())
+                        .as(program::output)
+                        .hasSize(PARTITIONS)
+                        .allSatisfy(offsets -> assertThat(offsets.lag()).contains(0L)));
     }
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -115,9 +116,11 @@ class MirrorFaultsIT {
 
         try (AutoCloseable writer = Sources.keepWriting(source, busy)) {
             Node cutOff = cluster.leader(busy, 0);
-            cluster.nodes().stream().filter(other -> other != cutOff).forEach(other -> cluster.network()
-                    .holdBoth(cutOff.id(), other.id(), Channel.CLUSTER, Channel.LINK));
-            await("another broker leads").until(() -> cluster.leader(busy, 0) != cutOff);
+            cluster.nodes().stream()
+                    .filter(other -> !Objects.equals(other, cutOff))
+                    .forEach(other ->
+                            cluster.network().holdBoth(cutOff.id(), other.id(), Channel.CLUSTER, Channel.LINK));
+            await("another broker leads").until(() -> !Objects.equals(cluster.leader(busy, 0), cutOff));
             awaitProgress();
             cluster.network().heal();
             cluster.awaitInSync(busy, IN_SYNC_MAX);
@@ -256,9 +259,10 @@ class MirrorFaultsIT {
                             .keySet())
                     .noneMatch(moving -> List.of(busy, idle).contains(moving.topic()));
             for (String topic : List.of(busy, idle)) {
-                assertThat(cluster.describe(topic).partitions()).allSatisfy(partition -> assertThat(partition.isr())
-                        .extracting(replica -> replica.id())
-                        .containsExactlyInAnyOrder(brokers));
+                assertThat(cluster.describe(topic).partitions())
+                        .allSatisfy(partition -> assertThat(partition.isr())
+                                .extracting(replica -> replica.id())
+                                .containsExactlyInAnyOrder(brokers));
             }
         });
     }
@@ -307,7 +311,7 @@ class MirrorFaultsIT {
                         cluster.describe("eras").partitions().get(0).replicas().size() == 2);
             }
             Sources.write(source, "eras", 10, Map.of());
-            long last = end - 1;
+            long last = end - 1L;
             await().ignoreExceptions().until(() -> cluster.offset(partition, OffsetSpec.latestTiered()) == last);
         }
         try (Stream<Path> files = Files.walk(store)) {

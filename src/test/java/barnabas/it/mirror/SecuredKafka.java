@@ -59,11 +59,12 @@ record SecuredKafka(Cluster cluster, ClusterTls tls, int port) implements AutoCl
                 new ResourcePattern(type, "*", PatternType.LITERAL),
                 new AccessControlEntry("User:" + USER, "*", operation, AclPermissionType.ALLOW));
         cluster.admin().createAcls(List.of(acl)).all().get();
-        await("the ACL is in force").until(() -> !cluster.admin()
-                .describeAcls(acl.toFilter())
-                .values()
-                .get()
-                .isEmpty());
+        await("the ACL is in force")
+                .until(() -> !cluster.admin()
+                        .describeAcls(acl.toFilter())
+                        .values()
+                        .get()
+                        .isEmpty());
     }
 
     /** The text of a mirror's file. */
@@ -75,8 +76,7 @@ record SecuredKafka(Cluster cluster, ClusterTls tls, int port) implements AutoCl
                 sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="%s" password="%s";
                 ssl.truststore.type=PEM
                 ssl.truststore.location=%s
-                """
-                .formatted(port, USER, password, tls.folder().resolve("ca.pem"));
+                """.formatted(port, USER, password, tls.folder().resolve("ca.pem"));
     }
 
     @Override

@@ -31,8 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StandbyIT {
     private static final Path PAGE = Path.of("docs/operating/disaster-recovery.md");
     private static final String TOPIC = "orders";
-    private static final String ORDER =
-            """
+    private static final String ORDER = """
             {"type": "record", "name": "Order", "fields": [{"name": "id", "type": "long"}, {"name": "item", "type": "string"}]}
             """;
 
@@ -50,10 +49,7 @@ class StandbyIT {
         try (Cluster main = withRegistry();
                 Cluster standby = withRegistry()) {
             Files.writeString(folder.resolve("order.avsc"), ORDER);
-            run(
-                    main,
-                    main,
-                    """
+            run(main, main, """
                     barnabas topic create orders --partitions 1
                     barnabas schema register orders-value order.avsc
                     echo '{"id": 1, "item": "butter"}' | barnabas produce orders --schemas "$BARNABAS_SCHEMAS"
@@ -74,12 +70,7 @@ class StandbyIT {
             await().until(() -> mirror.describe().progress().lagSeconds() > 2);
             run(main, main, "echo late | barnabas produce orders");
             main.node(1).kill();
-            assertThat(
-                            run(
-                                    standby,
-                                    main,
-                                    block(4)
-                                            + """
+            assertThat(run(standby, main, block(4) + """
                             barnabas schema register returns-value order.avsc
                             echo '{"id": 2, "item": "jam"}' | barnabas produce orders --schemas "$BARNABAS_SCHEMAS"
                             barnabas consume orders --schemas "$BARNABAS_SCHEMAS" --exit-at-end

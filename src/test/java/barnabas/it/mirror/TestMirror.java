@@ -77,10 +77,11 @@ public record TestMirror(Cluster cluster, String name) {
     /** Waits until the topic exists, and all its partitions are in this state for this reason. */
     void awaitState(String topic, String state, String reason) {
         await().atMost(COPIED_MAX)
-                .untilAsserted(() -> assertThat(partitions(topic)).isNotEmpty().allSatisfy(partition -> assertThat(
-                                partition.state() + ": " + partition.reason())
-                        .startsWith(state)
-                        .containsPattern(reason)));
+                .untilAsserted(() -> assertThat(partitions(topic))
+                        .isNotEmpty()
+                        .allSatisfy(partition -> assertThat(partition.state() + ": " + partition.reason())
+                                .startsWith(state)
+                                .containsPattern(reason)));
     }
 
     /** Waits until each partition of these topics ends where it ends at the source now. */

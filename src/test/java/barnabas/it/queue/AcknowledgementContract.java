@@ -114,8 +114,9 @@ abstract class AcknowledgementContract extends DeliveryContract {
     /** The offsets that the callback reports, or its errors. */
     private static List<Object> confirmations(Worker worker) {
         List<Object> confirmed = new ArrayList<>();
-        worker.consumer().setAcknowledgementCommitCallback((offsets, error) -> offsets.values()
-                .forEach(ofPartition -> confirmed.addAll(error == null ? ofPartition : List.of(error))));
+        worker.consumer()
+                .setAcknowledgementCommitCallback((offsets, error) -> offsets.values()
+                        .forEach(ofPartition -> confirmed.addAll(error == null ? ofPartition : List.of(error))));
         return confirmed;
     }
 

@@ -61,8 +61,8 @@ class RedeliveryIT {
 
     private void createLettersElsewhere() throws Exception {
         got(queue.admin()
-                .createTopics(
-                        List.of(new NewTopic(letters, Map.of(0, List.of(other(0)))).configs(Map.of(ENABLE, "true"))))
+                .createTopics(List.of(
+                        new NewTopic(letters, Map.of(0, List.of(other(0)))).configs(Map.of(ENABLE, "true"))))
                 .all());
     }
 

@@ -88,8 +88,9 @@ abstract class SessionContract extends ShareContract {
         queue.send("9000");
         Worker worker = queue.worker(Mode.EXPLICIT_LIMIT, Map.of("max.poll.records", 1, "fetch.max.wait.ms", 500));
         List<Exception> refused = new ArrayList<>();
-        worker.consumer().setAcknowledgementCommitCallback((offsets, failure) -> Optional.ofNullable(failure)
-                .ifPresent(refused::add));
+        worker.consumer()
+                .setAcknowledgementCommitCallback(
+                        (offsets, failure) -> Optional.ofNullable(failure).ifPresent(refused::add));
 
         try (LongJobExample example = new LongJobExample()) {
             var handled =

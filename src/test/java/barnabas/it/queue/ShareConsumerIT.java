@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Kafka's share consumer with Barnabas, also with the group settings that only Barnabas has. */
 @Tag("cluster")
 @Tag("side-by-side")
+@SuppressWarnings("JUnitMethodInvoked") // An inherited test can only get a tag by being overridden.
 class ShareConsumerIT extends ShareAdminContract {
     @RegisterExtension
     private static final BrokerProcess broker = ShareBrokers.barnabas();

@@ -150,9 +150,11 @@ final class TestQueue implements AutoCloseable {
     }
 
     void awaitLag(long lag) {
-        await().pollInterval(CHECKS).untilAsserted(() -> assertThat(offsets())
-                .hasEntrySatisfying(
-                        partition(), offsets -> assertThat(offsets.lag()).contains(lag)));
+        await().pollInterval(CHECKS)
+                .untilAsserted(() -> assertThat(offsets())
+                        .hasEntrySatisfying(
+                                partition(),
+                                offsets -> assertThat(offsets.lag()).contains(lag)));
     }
 
     /**

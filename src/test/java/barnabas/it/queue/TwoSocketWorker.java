@@ -99,7 +99,7 @@ final class TwoSocketWorker implements AutoCloseable {
                 .setShareSessionEpoch(sessionEpoch++);
         AcknowledgementBatch range = new AcknowledgementBatch()
                 .setFirstOffset(offsets.get(0))
-                .setLastOffset(offsets.get(offsets.size() - 1))
+                .setLastOffset(offsets.getLast())
                 .setAcknowledgeTypes(List.of(AcknowledgeType.ACCEPT.id));
         AcknowledgeTopic topic = new AcknowledgeTopic().setTopicId(topicId);
         topic.partitions().add(new AcknowledgePartition().setAcknowledgementBatches(List.of(range)));

@@ -70,8 +70,10 @@ class SchemaCostsIT {
             cluster.nodes().forEach(node -> cluster.broker(node.id()).enableSchemaRegistry());
             cluster.start();
             RegistryHttp first = new RegistryHttp(cluster.broker(1).schemaRegistry());
-            IntStream.range(0, VERSIONS).parallel().forEach(at -> first.register("s" + at % SUBJECTS, order(at))
-                    .ok());
+            IntStream.range(0, VERSIONS)
+                    .parallel()
+                    .forEach(
+                            at -> first.register("s" + at % SUBJECTS, order(at)).ok());
 
             double reads = readsBesideHealthChecks(cluster.broker(1));
             List<Double> waits = new ArrayList<>();

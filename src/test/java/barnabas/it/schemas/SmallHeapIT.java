@@ -77,10 +77,11 @@ class SmallHeapIT {
                         .collect(Collectors.joining())
                 + "}");
 
-        ProtobufTexts.beyondLimits().forEach((limit, text) -> assertThat(
-                        http.post("/subjects/proto/versions", body.apply(text)).errorCode())
-                .as(limit)
-                .isEqualTo(42209));
+        ProtobufTexts.beyondLimits()
+                .forEach((limit, text) -> assertThat(http.post("/subjects/proto/versions", body.apply(text))
+                                .errorCode())
+                        .as(limit)
+                        .isEqualTo(42209));
         http.post("/subjects/proto/versions", wide.apply("int32")).ok();
         assertThat(http.post("/subjects/proto/versions", wide.apply("bytes")).errorCode())
                 .isEqualTo(409);

@@ -96,10 +96,11 @@ public record OldRecords(Cluster cluster, String topic, int partitions) {
         List<String> expected = IntStream.range(0, recordsPerPartition)
                 .mapToObj(Integer::toString)
                 .toList();
-        assertThat(cluster.clients().readAll(copy).values()).hasSize(partitions).allSatisfy(records -> assertThat(
-                        records.stream()
+        assertThat(cluster.clients().readAll(copy).values())
+                .hasSize(partitions)
+                .allSatisfy(records -> assertThat(records.stream()
                                 .map(record -> new String(record.key(), UTF_8))
                                 .toList())
-                .isEqualTo(expected));
+                        .isEqualTo(expected));
     }
 }

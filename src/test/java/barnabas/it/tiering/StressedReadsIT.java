@@ -63,8 +63,9 @@ class StressedReadsIT {
         try (SlowWorkers workers = new SlowWorkers(jobs, 4);
                 Consumer<byte[], byte[]> consumer = orders.consumer()) {
             await("each partition has delivered a job").until(() -> workers.partitions() == 4);
-            await("the consumer gets a record").pollInSameThread().until(() -> !consumer.poll(POLL)
-                    .isEmpty());
+            await("the consumer gets a record")
+                    .pollInSameThread()
+                    .until(() -> !consumer.poll(POLL).isEmpty());
             assertThat(cluster.offset(new TopicPartition("orders", 0), OffsetSpec.forTimestamp(0)))
                     .isNotNegative();
             long soFar = workers.jobBytes();

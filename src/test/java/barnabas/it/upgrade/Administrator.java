@@ -70,18 +70,26 @@ final class Administrator implements AutoCloseable {
 
     private void changeTopics(int i) throws InterruptedException {
         String topic = prefix + i;
-        ask("create " + topic, TopicExistsException.class, () -> admin.createTopics(
-                        List.of(new NewTopic(topic, Optional.of(2), Optional.empty())))
-                .all());
-        ask("alter " + topic, null, () -> admin.incrementalAlterConfigs(keepFor(topic, i + 1))
-                .all());
-        ask("grow " + topic, InvalidPartitionsException.class, () -> admin.createPartitions(
-                        Map.of(topic, NewPartitions.increaseTo(3)))
-                .all());
+        ask(
+                "create " + topic,
+                TopicExistsException.class,
+                () -> admin.createTopics(List.of(new NewTopic(topic, Optional.of(2), Optional.empty())))
+                        .all());
+        ask(
+                "alter " + topic,
+                null,
+                () -> admin.incrementalAlterConfigs(keepFor(topic, i + 1)).all());
+        ask(
+                "grow " + topic,
+                InvalidPartitionsException.class,
+                () -> admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(3)))
+                        .all());
         if (i >= KEPT) {
             String old = prefix + (i - KEPT);
-            ask("delete " + old, UnknownTopicOrPartitionException.class, () -> admin.deleteTopics(List.of(old))
-                    .all());
+            ask(
+                    "delete " + old,
+                    UnknownTopicOrPartitionException.class,
+                    () -> admin.deleteTopics(List.of(old)).all());
         }
     }
 

@@ -99,7 +99,7 @@ final class MixedCluster implements AutoCloseable {
     Node next(Version to) {
         Node controller = cluster.controller();
         for (Node node : cluster.nodes()) {
-            if (!to.equals(versions.get(node.id())) && node != controller) {
+            if (!to.equals(versions.get(node.id())) && !node.equals(controller)) {
                 return node;
             }
         }
@@ -154,8 +154,10 @@ final class MixedCluster implements AutoCloseable {
                                 && told.path("silent").isEmpty());
             }
             for (String group : List.of("classic", "consumer")) {
-                awaitReport(node, "/api/groups/" + group, told -> !told.path("offsets")
-                        .isEmpty());
+                awaitReport(
+                        node,
+                        "/api/groups/" + group,
+                        told -> !told.path("offsets").isEmpty());
             }
         }
     }
@@ -183,8 +185,9 @@ final class MixedCluster implements AutoCloseable {
         Version other = other(versions.get(node.id()));
         Commands commands = new Commands(other, cluster.broker(node.id()));
         for (String command : COMMANDS) {
-            await(other + " barnabas " + command).atMost(TIMEOUT).untilAsserted(() -> assertThat(commands.run(command))
-                    .matches(Commands.Ended::isWell));
+            await(other + " barnabas " + command)
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(commands.run(command)).matches(Commands.Ended::isWell));
         }
     }
 

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -193,8 +194,9 @@ class RollingUpgradeIT {
         return await("the plan gives the new broker its share")
                 .atMost(MixedCluster.TIMEOUT)
                 .ignoreExceptions()
-                .until(() -> brokers.ask(added, "/api/balance"), answer -> !answer.path("moves")
-                        .isEmpty());
+                .until(
+                        () -> brokers.ask(added, "/api/balance"),
+                        answer -> !answer.path("moves").isEmpty());
     }
 
     private static void commitsATransaction(Cluster cluster) throws Exception {
@@ -260,7 +262,7 @@ class RollingUpgradeIT {
      * the administrator waits for this moment. {@link ControllerHandOverIT} shows that newer brokers need no pause.
      */
     private static void replace(MixedCluster brokers, Node node, Version to, ClientsAtWork clients) throws Exception {
-        if (node == brokers.cluster().controller()) {
+        if (Objects.equals(node, brokers.cluster().controller())) {
             clients.withoutNewTopics(() -> brokers.stop(node));
         } else {
             brokers.stop(node);

@@ -17,9 +17,13 @@ public final class FlakyStateLog {
 
     public FlakyStateLog(DataDirectory directory) {
         ExecutorService thread = Executors.newSingleThreadExecutor(FlakyStateLog::daemon);
-        log = StateLog.open(directory.root(), thread, disk, (pause, step) -> CompletableFuture.delayedExecutor(
-                        pause.toMillis() / FASTER, TimeUnit.MILLISECONDS, thread)
-                .execute(step));
+        log = StateLog.open(
+                directory.root(),
+                thread,
+                disk,
+                (pause, step) -> CompletableFuture.delayedExecutor(
+                                pause.toMillis() / FASTER, TimeUnit.MILLISECONDS, thread)
+                        .execute(step));
     }
 
     private static Thread daemon(Runnable work) {

@@ -340,8 +340,10 @@ class StateLogTest {
             log.update(
                     PARTITION, state -> state.withVote(3, VOTE).withFlushed(20).withStarts(Starts.at(7)));
             log.update(PARTITION, ReplicaRecord::asDamaged);
-            log.update(PARTITION, state -> state.opened(BootId.current(), AckedFrom.PAGE_CACHE)
-                    .withFlushed(5));
+            log.update(
+                    PARTITION,
+                    state ->
+                            state.opened(BootId.current(), AckedFrom.PAGE_CACHE).withFlushed(5));
             log.update(partition(1), ReplicaRecord::asContradicted);
             runFlushes();
         }

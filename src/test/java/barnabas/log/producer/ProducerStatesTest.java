@@ -312,7 +312,8 @@ class ProducerStatesTest {
     }
 
     private static void assertRejected(Check check, Errors error) {
-        assertThat(check).isInstanceOfSatisfying(Rejected.class, rejected -> assertThat(rejected.error())
-                .isEqualTo(error));
+        assertThat(check)
+                .isInstanceOfSatisfying(
+                        Rejected.class, rejected -> assertThat(rejected.error()).isEqualTo(error));
     }
 }

@@ -167,7 +167,8 @@ class CertifiedVisitorsTest {
         HttpResponse<String> answer = get(stranger, "/alive");
         assertThat(answer.statusCode()).isEqualTo(401);
         assertThat(answer.body()).contains("The certificate of CN=stranger is not valid here");
-        assertThat(node.refusals).last().satisfies(event -> assertThat(event.cause())
-                .startsWith("the certificate is not valid: "));
+        assertThat(node.refusals)
+                .last()
+                .satisfies(event -> assertThat(event.cause()).startsWith("the certificate is not valid: "));
     }
 }

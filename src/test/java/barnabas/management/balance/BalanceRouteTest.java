@@ -254,9 +254,7 @@ class BalanceRouteTest extends ManagementTestBase {
 
     @Test
     void theCommandShowsThePlan() {
-        assertThat(run("").succeeded())
-                .isEqualTo(
-                        """
+        assertThat(run("").succeeded()).isEqualTo("""
                         mode on, 3 moves, 2 under way, 0 B of 23 GiB copied, about 52 s, 2 stuck; replicas per broker 0 to 36 now, 26 to 28 afterwards
                         Paused: evening out begins in 90 s.
                         Broker 3 is gone. It has 2 replicas.

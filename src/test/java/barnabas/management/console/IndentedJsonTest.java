@@ -10,8 +10,7 @@ class IndentedJsonTest {
     @Test
     void numbersEscapesAndRepeatedKeysStayAsTheyAreStored() {
         assertThat(IndentedJson.of("{ \"a\":1e3,\"a\":[ ],\"b\":[-0.10,\"\\u00e9\\\\\",\"\\\" , {\"]}"))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         {
                           "a": 1e3,
                           "a": [],

@@ -19,9 +19,7 @@ class RecordPreviewTest {
 
         assertThat(shown.get("json")).isEqualTo("{\n  \"price\": 1.10,\n  \"tags\": [\n    1\n  ]\n}");
         assertThat(shown.get("text")).isEqualTo("{\"price\":1.10,\"tags\":[1]}");
-        assertThat(shown.get("hex").toString())
-                .isEqualTo(
-                        """
+        assertThat(shown.get("hex").toString()).isEqualTo("""
                         000000  7b 22 70 72 69 63 65 22 3a 31 2e 31 30 2c 22 74  {"price":1.10,"t
                         000010  61 67 73 22 3a 5b 31 5d 7d                       ags":[1]}
                         """);

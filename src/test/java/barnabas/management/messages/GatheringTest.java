@@ -254,10 +254,11 @@ class GatheringTest {
             assertThat(shown)
                     .map(each -> each.partition() + "@" + each.offset())
                     .containsExactlyInAnyOrderElementsOf(expected);
-            logs.keySet().forEach(partition -> assertThat(shown)
-                    .filteredOn(each -> each.partition() == partition)
-                    .map(MessageViews.Message::offset)
-                    .isSorted());
+            logs.keySet()
+                    .forEach(partition -> assertThat(shown)
+                            .filteredOn(each -> each.partition() == partition)
+                            .map(MessageViews.Message::offset)
+                            .isSorted());
         }
     }
 

@@ -50,10 +50,12 @@ final class RandomSchemas {
             case 3, 4 -> randomRecord(depth - 1);
             case 5 -> "{\"type\":\"array\",\"items\":" + type(depth - 1) + "}";
             case 6 -> "{\"type\":\"map\",\"values\":" + type(depth - 1) + ",\"note\":" + oneOf(VALUES) + "}";
-            case 7 -> "{\"type\":\"enum\",\"name\":\"E" + names++ + "\",\"aliases\":[\"E1\"],\"symbols\":[\"A\",\"S"
-                    + random.nextInt(2) + "\"]}";
-            case 8 -> "{\"type\":\"fixed\",\"name\":\"F" + names++ + "\",\"size\":" + random.nextInt(3)
-                    + ",\"logicalType\":\"decimal\",\"precision\":2}";
+            case 7 ->
+                "{\"type\":\"enum\",\"name\":\"E" + names++ + "\",\"aliases\":[\"E1\"],\"symbols\":[\"A\",\"S"
+                        + random.nextInt(2) + "\"]}";
+            case 8 ->
+                "{\"type\":\"fixed\",\"name\":\"F" + names++ + "\",\"size\":" + random.nextInt(3)
+                        + ",\"logicalType\":\"decimal\",\"precision\":2}";
             case 9 -> "[" + type(depth - 1) + "," + type(depth - 1) + "]";
             case 10 -> "\"R" + random.nextInt(names + 1) + "\"";
             default -> "\"" + oneOf(PRIMITIVES) + "\"";

@@ -98,9 +98,10 @@ class RegistryRoutesTest {
                     configure(admin, TopicConfigs.FLUSH, "os"),
                     tool.send(new ProducerRecord<>(TOPIC, new byte[1], null)));
 
-            assertThat(changes).allSatisfy(change -> assertThatThrownBy(change::get)
-                    .cause()
-                    .isInstanceOfAny(InvalidRequestException.class, InvalidTopicException.class));
+            assertThat(changes)
+                    .allSatisfy(change -> assertThatThrownBy(change::get)
+                            .cause()
+                            .isInstanceOfAny(InvalidRequestException.class, InvalidTopicException.class));
         }
     }
 
@@ -239,10 +240,7 @@ class RegistryRoutesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             GET  | /nothing                     |                                                     | 404
             PUT  | /subjects                    | {}                                                  | 405
             GET  | /subjects/bad/versions/0     |                                                     | 42202
@@ -278,9 +276,9 @@ class RegistryRoutesTest {
                 .isEqualTo(415);
         RegistryHttp foreign = http.with("Origin", "https://example.org");
         assertThat(List.of("/subjects/a/versions", "/config", "/mode", "/compatibility/subjects/a/versions"))
-                .allSatisfy(
-                        path -> assertThat(foreign.post(path, body(order(1))).errorCode())
-                                .isEqualTo(40301));
+                .allSatisfy(path -> assertThat(
+                                foreign.post(path, body(order(1))).errorCode())
+                        .isEqualTo(40301));
     }
 
     @Test

@@ -15,8 +15,7 @@ class TieringViewsTest {
 
     @Test
     void theDoctorReadsTheResponseOfRelease020() throws JsonProcessingException {
-        String response =
-                """
+        String response = """
                 {"silent": [], "brokers": [{"broker": 1, "store": "/shared", "failure": null, "notSharedWith": [],
                   "unknownTopics": [], "partitions": 1, "remoteBytes": 9, "lagBytes": 9, "damaged": [],
                   "lagging": [{"topic": "orders", "partition": 0, "logStartOffset": 0, "localStartOffset": 0,

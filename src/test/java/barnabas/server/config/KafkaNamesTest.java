@@ -23,8 +23,7 @@ class KafkaNamesTest {
 
     @Test
     void aFileCanUseKafkasNamesAndUnits() {
-        NodeConfig config = of(
-                """
+        NodeConfig config = of("""
                 node.id = 7
                 num.partitions = 12
                 log.retention.hours = 24
@@ -97,10 +96,11 @@ class KafkaNamesTest {
                 .toList();
 
         assertThat(times).extracting(KafkaName::kafka).contains("log.retention.hours", "log.roll.hours");
-        assertThat(times).allSatisfy(name -> assertThat(
-                        ConfigFactory.parseMap(Map.of("time", name.unit().toConfigValue("3")))
+        assertThat(times)
+                .allSatisfy(name -> assertThat(ConfigFactory.parseMap(
+                                        Map.of("time", name.unit().toConfigValue("3")))
                                 .getDuration("time")
                                 .toMillis())
-                .hasToString(inMillis.get(name.kafka())));
+                        .hasToString(inMillis.get(name.kafka())));
     }
 }

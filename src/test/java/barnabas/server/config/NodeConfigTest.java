@@ -104,10 +104,7 @@ class NodeConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     transaction.state.log.min.isr | a majority of the replicas acknowledges
                     min.insync.replicas           | `barnabas cluster config`
                     advertised.listeners          | barnabas.kafka.listeners.NAME
@@ -196,15 +193,13 @@ class NodeConfigTest {
     void oneCertificateClosesAllPorts(@TempDir Path dir) throws Exception {
         Certificates certificates = new Certificates(dir);
         certificates.key("broker", "IP:127.0.0.1");
-        String settings =
-                """
+        String settings = """
                 barnabas.tls { certificate = "%1$s", key = "%2$s", ca = "%1$s" }
                 barnabas.kafka { host = "0.0.0.0", advertised-host = a, protocol = SSL, client-certificates = required }
                 barnabas.kafka.listeners.outside { port = 9094, advertised-host = b }
                 barnabas.management.host = "0.0.0.0"
                 barnabas.security.exposed = refuse
-                """
-                        .formatted(certificates.pem("broker"), certificates.keyPem("broker"));
+                """.formatted(certificates.pem("broker"), certificates.keyPem("broker"));
         NodeConfig closed = of(settings);
         assertThat(closed.allCertificates()).as("the ports share one instance").hasSize(1);
         assertThat(closed.access().identifiesClients()).isTrue();
@@ -288,8 +283,7 @@ class NodeConfigTest {
 
     @Test
     void furtherListenersHaveNamesAndAddresses() {
-        NodeConfig config = of(
-                """
+        NodeConfig config = of("""
                 barnabas.kafka {
                   port = 9092
                   listeners {

@@ -11,10 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SuperUsersTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     admin          | write "User:admin"
                     CN=admin,O=Ops | write "User:CN=admin,O=Ops"
                     user: admin    | write "User:admin"

@@ -86,9 +86,10 @@ final class MoveChecker {
             announcedMs = cluster.nowMs;
         }
         copies.clear();
-        step.cancellations().forEach(back -> back.from().stream()
-                .filter(broker -> !back.to().contains(broker))
-                .forEach(destination -> avoidedUntilMs.put(destination, cluster.nowMs + AVOIDED_MS)));
+        step.cancellations()
+                .forEach(back -> back.from().stream()
+                        .filter(broker -> !back.to().contains(broker))
+                        .forEach(destination -> avoidedUntilMs.put(destination, cluster.nowMs + AVOIDED_MS)));
         PlanChecker.check(step.plan(), cluster, reported.size() == cluster.partitions.size());
         require(
                 step.moves().stream().filter(move -> move.leader() != null).count() <= 50,

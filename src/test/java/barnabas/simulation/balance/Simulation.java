@@ -132,8 +132,8 @@ final class Simulation {
         switch (random.nextInt(18)) {
             case 0, 1 -> stop(broker, Duration.ofSeconds(30 + random.nextInt(120)));
             case 2 -> stop(broker, Duration.ofMinutes(10 + random.nextInt(40)));
-            case 3 -> List.of(broker, pick(cluster.brokers.keySet()))
-                    .forEach(each -> stop(each, Duration.ofMinutes(25)));
+            case 3 ->
+                List.of(broker, pick(cluster.brokers.keySet())).forEach(each -> stop(each, Duration.ofMinutes(25)));
             case 4 -> controller.elect();
             case 5 -> {
                 if (cluster.brokers.size() < BROKERS_MAX) {
@@ -146,15 +146,15 @@ final class Simulation {
             case 9 -> reassign(partition, random.nextInt(5) == 0 ? null : someBrokers(1 + random.nextInt(3)));
             case 10 -> cluster.apply(BalancerMoves.release(cluster.image, topic));
             case 11 -> cluster.setForTopic(topic, "barnabas.replication.factor", 2 + random.nextInt(3));
-            case 12 -> cluster.setForTopic(
-                    topic, "barnabas.leader.racks", pick(List.of("rack-0", "rack-1,rack-0", "rack-2,rack-1")));
+            case 12 ->
+                cluster.setForTopic(
+                        topic, "barnabas.leader.racks", pick(List.of("rack-0", "rack-1,rack-0", "rack-2,rack-1")));
             case 13 -> stopRack(cluster.brokers.get(broker).rack);
             case 14 -> flapsUntilMs.put(broker, afterMinutes(10 + random.nextInt(40)));
             case 15 -> cluster.brokers.get(broker).stalledUntilMs = afterMinutes(1 + random.nextInt(20));
             case 16 -> reassign(partition, cluster.placement(partition).target());
-            default -> cluster.partitions
-                    .values()
-                    .forEach(each -> each.lagging = random.nextInt(4) == 0 ? broker : null);
+            default ->
+                cluster.partitions.values().forEach(each -> each.lagging = random.nextInt(4) == 0 ? broker : null);
         }
     }
 

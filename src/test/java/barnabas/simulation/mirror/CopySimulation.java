@@ -95,7 +95,7 @@ public final class CopySimulation {
     }
 
     private BatchHeader last() {
-        return log.isEmpty() ? null : BatchHeader.read(log.get(log.size() - 1), 0);
+        return log.isEmpty() ? null : BatchHeader.read(log.getLast(), 0);
     }
 
     private long end() {

@@ -21,9 +21,10 @@ class CopySimulationTest {
 
     @Test
     void aPlannedPromotionWaitsUntilNothingWouldBeLostAndNoLonger() {
-        LongStream.rangeClosed(1, SEEDS / 10).forEach(seed -> assertThatCode(() -> PromotionSimulation.play(seed))
-                .as("seed=" + seed)
-                .doesNotThrowAnyException());
+        LongStream.rangeClosed(1, SEEDS / 10)
+                .forEach(seed -> assertThatCode(() -> PromotionSimulation.play(seed))
+                        .as("seed=" + seed)
+                        .doesNotThrowAnyException());
     }
 
     private static boolean play(long seed) {

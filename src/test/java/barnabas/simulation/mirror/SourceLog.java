@@ -44,15 +44,15 @@ final class SourceLog {
 
     void append() {
         long producer = random.nextInt(PRODUCERS);
-        ByteBuffer batch =
-                switch (random.nextInt(6)) {
-                    case 0 -> RecordBatches.leaderChange(end, 0, written++, 1, Set.of(1));
-                    case 1 -> ControlBatches.abortMarker(end, 0, written++, producer, (short) 0);
-                    default -> RecordBatches.build(
-                            new BatchFields(end, 0, producer, (short) 0, 0, random.nextBoolean(), false),
-                            Collections.nCopies(
-                                    1 + random.nextInt(3), LogRecord.of(written++, null, UTF_8.encode("value"))));
-                };
+        ByteBuffer batch = switch (random.nextInt(6)) {
+            case 0 -> RecordBatches.leaderChange(end, 0, written++, 1, Set.of(1));
+            case 1 -> ControlBatches.abortMarker(end, 0, written++, producer, (short) 0);
+            default ->
+                RecordBatches.build(
+                        new BatchFields(end, 0, producer, (short) 0, 0, random.nextBoolean(), false),
+                        Collections.nCopies(
+                                1 + random.nextInt(3), LogRecord.of(written++, null, UTF_8.encode("value"))));
+        };
         batches.put(end, batch);
         end = BatchHeader.read(batch, 0).nextOffset();
     }

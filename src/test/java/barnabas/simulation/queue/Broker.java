@@ -321,8 +321,9 @@ final class Broker implements QueueHost {
         step.letters().forEach(this::write);
         step.scans().forEach(this::scan);
         step.reads().forEach(this::read);
-        step.responses().forEach(response -> requireNonNull(replies.remove(response.ticket()))
-                .accept(response));
+        step.responses()
+                .forEach(response ->
+                        requireNonNull(replies.remove(response.ticket())).accept(response));
     }
 
     private void open(QueueStep.Open open) {

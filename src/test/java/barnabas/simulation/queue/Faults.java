@@ -99,8 +99,8 @@ final class Faults {
     private void sendBack() {
         for (Partition partition : simulation.partitions) {
             List<Long> letters = partition.deadLetters;
-            List<Long> offsets = List.copyOf(
-                    letters.subList(Math.max(0, letters.size() - (int) world.between(1, 10)), letters.size()));
+            List<Long> offsets = List.copyOf(letters.subList(
+                    Math.max(0, letters.size() - (int) world.between(1, 10)), letters.size()));
             Broker leader = partition.leader();
             if (!offsets.isEmpty()) {
                 simulation.network.deliver(() -> leader.sendBack(partition.key, offsets));

@@ -106,9 +106,10 @@ final class RequestModel {
         String member = call.request.member();
         LastDeliveryHint hint = requireNonNull(call.request.fetch()).hint();
         boolean isBusy = hint == LastDeliveryHint.DECLINE
-                || shares.all().stream().anyMatch(model -> !model.lockedWith(
-                                lock -> lock.member().equals(member))
-                        .isEmpty());
+                || shares.all().stream()
+                        .anyMatch(
+                                model -> !model.lockedWith(lock -> lock.member().equals(member))
+                                        .isEmpty());
         return hint == LastDeliveryHint.REQUEST
                 || (isBusy && shares.all().stream().anyMatch(ShareModel::hasLastDelivery));
     }
@@ -242,8 +243,9 @@ final class RequestModel {
         if (call != null) {
             call.isGivenUp = true;
         }
-        shares.all().forEach(model -> model.lockedWith(lock -> lock.ticket() == ticket)
-                .forEach(model::unlock));
+        shares.all()
+                .forEach(model ->
+                        model.lockedWith(lock -> lock.ticket() == ticket).forEach(model::unlock));
     }
 
     private void close(String member) {

@@ -150,8 +150,9 @@ final class Worker {
             if (result.error() == Errors.NOT_LEADER_OR_FOLLOWER) {
                 refused.add(key);
             }
-            result.delivered().forEach(range -> LongStream.rangeClosed(range.first(), range.last())
-                    .forEach(held.computeIfAbsent(key, none -> new TreeSet<>())::add));
+            result.delivered()
+                    .forEach(range -> LongStream.rangeClosed(range.first(), range.last())
+                            .forEach(held.computeIfAbsent(key, none -> new TreeSet<>())::add));
         });
         long workMs = held.isEmpty() || !simulation.network.isFaulty()
                 ? 1
@@ -191,7 +192,7 @@ final class Worker {
 
     /** A batch has one type for all its offsets, or one for each. */
     private static void append(List<Acknowledgement.Batch> batches, long offset, byte type) {
-        Acknowledgement.Batch last = batches.isEmpty() ? null : batches.get(batches.size() - 1);
+        Acknowledgement.Batch last = batches.isEmpty() ? null : batches.getLast();
         if (last == null || last.last() + 1 != offset) {
             batches.add(new Acknowledgement.Batch(offset, offset, List.of(type)));
             return;

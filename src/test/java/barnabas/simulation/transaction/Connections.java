@@ -126,29 +126,26 @@ final class Connections<R> {
     }
 
     static Errors errorOf(Object response) {
-        if (response instanceof InitProducerIdResponseData init) {
-            return Errors.forCode(init.errorCode());
-        } else if (response instanceof EndTxnResponseData end) {
-            return Errors.forCode(end.errorCode());
-        } else if (response instanceof AddOffsetsToTxnResponseData added) {
-            return Errors.forCode(added.errorCode());
-        } else if (response instanceof TxnOffsetCommitResponseData committed) {
-            return Errors.forCode(committed.topics().get(0).partitions().get(0).errorCode());
-        } else if (response instanceof OffsetCommitResponseData committed) {
-            return Errors.forCode(committed.topics().get(0).partitions().get(0).errorCode());
-        } else if (response instanceof OffsetFetchResponseGroup fetched) {
-            return Errors.forCode(fetched.errorCode());
-        } else if (response instanceof JoinGroupResponseData joined) {
-            return Errors.forCode(joined.errorCode());
-        }
-        return Errors.forCode(((AddPartitionsToTxnResponseData) response)
-                .resultsByTopicV3AndBelow()
-                .iterator()
-                .next()
-                .resultsByPartition()
-                .iterator()
-                .next()
-                .partitionErrorCode());
+        return switch (response) {
+            case InitProducerIdResponseData init -> Errors.forCode(init.errorCode());
+            case EndTxnResponseData end -> Errors.forCode(end.errorCode());
+            case AddOffsetsToTxnResponseData added -> Errors.forCode(added.errorCode());
+            case TxnOffsetCommitResponseData committed ->
+                Errors.forCode(committed.topics().get(0).partitions().get(0).errorCode());
+            case OffsetCommitResponseData committed ->
+                Errors.forCode(committed.topics().get(0).partitions().get(0).errorCode());
+            case OffsetFetchResponseGroup fetched -> Errors.forCode(fetched.errorCode());
+            case JoinGroupResponseData joined -> Errors.forCode(joined.errorCode());
+            default ->
+                Errors.forCode(((AddPartitionsToTxnResponseData) response)
+                        .resultsByTopicV3AndBelow()
+                        .iterator()
+                        .next()
+                        .resultsByPartition()
+                        .iterator()
+                        .next()
+                        .partitionErrorCode());
+        };
     }
 
     private static boolean isRetriable(Errors error) {

@@ -44,8 +44,11 @@ final class Consumers {
                     join(group);
                 }
             }
-            case 1, 2, 3 -> groups.ask(
-                    3, new GroupRequest.CommitOffsets(Client.commit(group, history.nextValue(null))), response -> {});
+            case 1, 2, 3 ->
+                groups.ask(
+                        3,
+                        new GroupRequest.CommitOffsets(Client.commit(group, history.nextValue(null))),
+                        response -> {});
             default -> fetch(group);
         }
         world.after(world.between(20, 200), this::act);

@@ -216,16 +216,18 @@ final class Partition implements SimulatedLeader.Host {
         Active known = producers().find(request.producerId());
         return switch (flaw) {
             case ACCEPTS_MARKERS_FOR_EARLIER_LEADERS -> request.withLeaderEpoch(log.leaderEpoch());
-            case ACCEPTS_MARKERS_OF_EARLIER_COORDINATORS -> known == null
-                    ? request
-                    : with(request, request.producerEpoch(), Integer.MAX_VALUE, request.transaction());
-            case ACCEPTS_MARKERS_WITH_OLD_EPOCHS -> known == null || request.producerEpoch() >= known.epoch()
-                    ? request
-                    : with(request, known.epoch(), request.coordinatorEpoch(), request.transaction());
-            case TRUSTS_OLD_ANSWERS -> leader.isAsking(request.producerId())
-                            && (known == null || known.transactionStart() < 0)
-                    ? with(request, request.producerEpoch(), request.coordinatorEpoch(), 0)
-                    : request;
+            case ACCEPTS_MARKERS_OF_EARLIER_COORDINATORS ->
+                known == null
+                        ? request
+                        : with(request, request.producerEpoch(), Integer.MAX_VALUE, request.transaction());
+            case ACCEPTS_MARKERS_WITH_OLD_EPOCHS ->
+                known == null || request.producerEpoch() >= known.epoch()
+                        ? request
+                        : with(request, known.epoch(), request.coordinatorEpoch(), request.transaction());
+            case TRUSTS_OLD_ANSWERS ->
+                leader.isAsking(request.producerId()) && (known == null || known.transactionStart() < 0)
+                        ? with(request, request.producerEpoch(), request.coordinatorEpoch(), 0)
+                        : request;
             default -> request;
         };
     }

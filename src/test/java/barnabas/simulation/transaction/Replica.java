@@ -82,7 +82,7 @@ final class Replica {
         if (isEmpty()) {
             return first == 0 ? Position.START : position(committed.entry(first - 1));
         }
-        return position(entries.get(entries.size() - 1));
+        return position(entries.getLast());
     }
 
     private static Position position(Entry last) {

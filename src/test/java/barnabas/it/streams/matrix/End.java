@@ -58,12 +58,12 @@ enum End {
         return switch (this) {
             case COMPLETION, TAKE -> reader.layout != Layout.STREAMS;
             case CANCELLATION_BEHIND -> reader.layout != Layout.STREAMS && way.endsWithAFlow();
-                // A list has no control, and may complete before it notices a kill switch.
+            // A list has no control, and may complete before it notices a kill switch.
             case STOP, SHUTDOWN, DRAIN, SWITCH_ABORT -> reader != Reader.LIST;
             case PARTITION_TAKE, PARTITION_ABORT -> reader.layout != Layout.ONE_SOURCE;
-                // A plain source cannot know which of the records that it has emitted were dropped.
+            // A plain source cannot know which of the records that it has emitted were dropped.
             case PARTITION_SHUTDOWN -> reader.layout != Layout.ONE_SOURCE && reader.promise.commits();
-                // A transaction belongs to one source.
+            // A transaction belongs to one source.
             case RESTART_OF_THE_SOURCE -> reader.layout != Layout.STREAMS && reader.promise != Promise.EXACTLY_ONCE;
             default -> true;
         };

@@ -73,10 +73,12 @@ final class Ending {
                 .map(element -> new Numbered<>(arrived.incrementAndGet(), element))
                 .takeWhile(each -> end != End.PARTITION_TAKE || each.number() != of.record(), true);
         Flow<T, T, NotUsed> worked = of.work() == Work.ASYNCHRONOUS
-                ? numbered.mapAsync(IN_FLIGHT, each -> delay.apply(each.number())
-                        .thenRun(() -> begin(each.number(), partition))
-                        .thenCompose(begun -> after(millis(each.number())))
-                        .thenApply(waited -> finish(each)))
+                ? numbered.mapAsync(
+                        IN_FLIGHT,
+                        each -> delay.apply(each.number())
+                                .thenRun(() -> begin(each.number(), partition))
+                                .thenCompose(begun -> after(millis(each.number())))
+                                .thenApply(waited -> finish(each)))
                 : numbered.map(each -> {
                     delay.apply(each.number()).join();
                     begin(each.number(), partition);

@@ -68,7 +68,8 @@ class GuaranteeIT {
         System.out.println(reached + " of " + trials.size() + " second members have reached their end");
         return trials.isEmpty()
                 ? Stream.empty()
-                : Stream.of(dynamicTest("second members reach their ends", () -> assertThat(reached)
-                        .isPositive()));
+                : Stream.of(dynamicTest(
+                        "second members reach their ends",
+                        () -> assertThat(reached).isPositive()));
     }
 }

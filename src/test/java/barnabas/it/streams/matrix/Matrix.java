@@ -31,8 +31,7 @@ final class Matrix implements AutoCloseable {
     static final Duration SHORT_SESSION = Duration.ofSeconds(8);
 
     /** Enough threads that the blocking work of one case does not hold up the others. */
-    private static final String AKKA =
-            """
+    private static final String AKKA = """
             akka.actor.default-dispatcher.fork-join-executor { parallelism-min = 48, parallelism-max = 48 }
             akka.kafka.default-dispatcher.thread-pool-executor.fixed-pool-size = 96
             akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
@@ -86,9 +85,11 @@ final class Matrix implements AutoCloseable {
             if (!violations.isEmpty()) {
                 Verdict.printAnomaly(violations + " with " + found);
             }
-            tests.add(dynamicTest(name, () -> assertThat(Stream.concat(violations.stream(), trial.problems.stream()))
-                    .as(found)
-                    .isEmpty()));
+            tests.add(dynamicTest(
+                    name,
+                    () -> assertThat(Stream.concat(violations.stream(), trial.problems.stream()))
+                            .as(found)
+                            .isEmpty()));
         }
         topics.close();
         tests.add(noSocketStaysOpen());

@@ -42,24 +42,29 @@ record Programs(
         return switch (of.reader()) {
             case LIST -> plain(() -> Source.from(of.input().entries()).map(entry -> Topics.record(of.input(), entry)));
             case PLAIN -> plain(() -> Consumer.plainSource(consumer.get(), topic));
-            case PLAIN_MERGED, PLAIN_STREAMS -> plainPartitions(
-                    () -> Consumer.plainPartitionedSource(consumer.get(), topic));
-            case PLAIN_MANUAL_OFFSET -> plainPartitions(
-                    () -> Consumer.plainPartitionedManualOffsetSource(consumer.get(), topic, this::offsets));
+            case PLAIN_MERGED, PLAIN_STREAMS ->
+                plainPartitions(() -> Consumer.plainPartitionedSource(consumer.get(), topic));
+            case PLAIN_MANUAL_OFFSET ->
+                plainPartitions(
+                        () -> Consumer.plainPartitionedManualOffsetSource(consumer.get(), topic, this::offsets));
             case AT_MOST_ONCE -> plain(() -> Consumer.atMostOnceSource(consumer.get(), topic));
-            case COMMITTABLE -> committable(
-                    () -> Consumer.committableSource(consumer.get(), topic).map(Programs::pair));
-            case WITH_METADATA -> committable(
-                    () -> Consumer.commitWithMetadataSource(consumer.get(), topic, ConsumerRecord::value)
-                            .map(Programs::pair));
-            case WITH_OFFSET_CONTEXT -> committable(() ->
-                    Consumer.sourceWithOffsetContext(consumer.get(), topic).asSource());
-            case COMMITTABLE_MERGED, COMMITTABLE_STREAMS -> committablePartitions(
-                    () -> Consumer.committablePartitionedSource(consumer.get(), topic));
-            case WITH_METADATA_MERGED -> committablePartitions(
-                    () -> Consumer.commitWithMetadataPartitionedSource(consumer.get(), topic, ConsumerRecord::value));
-            case COMMITTABLE_MANUAL_OFFSET -> committablePartitions(
-                    () -> Consumer.committablePartitionedManualOffsetSource(consumer.get(), topic, this::offsets));
+            case COMMITTABLE ->
+                committable(
+                        () -> Consumer.committableSource(consumer.get(), topic).map(Programs::pair));
+            case WITH_METADATA ->
+                committable(() -> Consumer.commitWithMetadataSource(consumer.get(), topic, ConsumerRecord::value)
+                        .map(Programs::pair));
+            case WITH_OFFSET_CONTEXT ->
+                committable(() ->
+                        Consumer.sourceWithOffsetContext(consumer.get(), topic).asSource());
+            case COMMITTABLE_MERGED, COMMITTABLE_STREAMS ->
+                committablePartitions(() -> Consumer.committablePartitionedSource(consumer.get(), topic));
+            case WITH_METADATA_MERGED ->
+                committablePartitions(() ->
+                        Consumer.commitWithMetadataPartitionedSource(consumer.get(), topic, ConsumerRecord::value));
+            case COMMITTABLE_MANUAL_OFFSET ->
+                committablePartitions(
+                        () -> Consumer.committablePartitionedManualOffsetSource(consumer.get(), topic, this::offsets));
             case TRANSACTIONAL -> transactional();
             case TRANSACTIONAL_WITH_OFFSET_CONTEXT -> transactionalWithContext();
         };

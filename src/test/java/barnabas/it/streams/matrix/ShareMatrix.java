@@ -42,9 +42,11 @@ public final class ShareMatrix {
                 run.get();
             }
             return trials.stream()
-                    .map(trial -> dynamicTest(trial.name, () -> assertThat(trial.problems)
-                            .as("-Dstreams.seed=" + Cases.SEED + " -Dstreams.cases=" + trial.name)
-                            .isEmpty()));
+                    .map(trial -> dynamicTest(
+                            trial.name,
+                            () -> assertThat(trial.problems)
+                                    .as("-Dstreams.seed=" + Cases.SEED + " -Dstreams.cases=" + trial.name)
+                                    .isEmpty()));
         }
     }
 

@@ -184,15 +184,17 @@ final class ShareTrial {
         }
 
         private void awaitEnd(End.Outcome outcome) {
-            waitUntil("a future hangs", () -> Stream.of(
-                            List.of(result),
-                            calls,
-                            acceptances,
-                            streams.controls.stream()
-                                    .map(Consumer.Control::isShutdown)
-                                    .toList())
-                    .flatMap(List::stream)
-                    .allMatch(future -> future.toCompletableFuture().isDone()));
+            waitUntil(
+                    "a future hangs",
+                    () -> Stream.of(
+                                    List.of(result),
+                                    calls,
+                                    acceptances,
+                                    streams.controls.stream()
+                                            .map(Consumer.Control::isShutdown)
+                                            .toList())
+                            .flatMap(List::stream)
+                            .allMatch(future -> future.toCompletableFuture().isDone()));
             Throwable failure = result.handle((done, thrown) -> thrown).join();
             if (outcome == End.Outcome.SUCCESS
                     ? failure != null
@@ -203,12 +205,14 @@ final class ShareTrial {
                     && acceptances.stream().anyMatch(CompletableFuture::isCompletedExceptionally)) {
                 problems.add("an acceptance was not confirmed at the end " + end);
             }
-            waitUntil("a member stays in the group", () -> admin.describeShareGroups(List.of(name))
-                    .all()
-                    .get()
-                    .get(name)
-                    .members()
-                    .isEmpty());
+            waitUntil(
+                    "a member stays in the group",
+                    () -> admin.describeShareGroups(List.of(name))
+                            .all()
+                            .get()
+                            .get(name)
+                            .members()
+                            .isEmpty());
         }
     }
 }

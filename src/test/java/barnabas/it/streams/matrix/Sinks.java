@@ -34,9 +34,10 @@ record Sinks(
         return switch (of.way()) {
             case IGNORE -> Sink.ignore();
             case PLAIN_SINK -> records.map(this::result).toMat(Producer.plainSink(producer), Keep.right());
-            case FLEXI_FLOW -> records.map(record -> ProducerMessage.single(result(record)))
-                    .via(Producer.flexiFlow(producer))
-                    .toMat(ending.behindTheFlow(), Keep.right());
+            case FLEXI_FLOW ->
+                records.map(record -> ProducerMessage.single(result(record)))
+                        .via(Producer.flexiFlow(producer))
+                        .toMat(ending.behindTheFlow(), Keep.right());
             case SEND_PRODUCER -> sending(record -> record, Sink.ignore());
             default -> throw new IllegalArgumentException(of.way() + " needs offsets");
         };
@@ -50,31 +51,34 @@ record Sinks(
         return switch (of.way()) {
             case COMMITTER_SINK -> offsets.toMat(Committer.sink(committer), Keep.right());
             case COMMITTER_FLOW -> offsets.via(Committer.flow(committer)).toMat(ending.behindTheFlow(), Keep.right());
-            case COMMITTER_BATCH_FLOW -> offsets.via(Committer.batchFlow(committer))
-                    .toMat(ending.behindTheFlow(), Keep.right());
-            case COMMIT_EACH -> offsets.via(calling(1, CommittableOffset::commitJavadsl))
-                    .toMat(Sink.ignore(), Keep.right());
-            case COMMIT_BATCHES -> offsets.batch(
-                            Ending.IN_FLIGHT,
-                            first -> ConsumerMessage.createCommittableOffsetBatch(first),
-                            (batch, next) -> batch.updated(next))
-                    .mapAsync(1, batch -> batch.commitJavadsl())
-                    .toMat(Sink.ignore(), Keep.right());
+            case COMMITTER_BATCH_FLOW ->
+                offsets.via(Committer.batchFlow(committer)).toMat(ending.behindTheFlow(), Keep.right());
+            case COMMIT_EACH ->
+                offsets.via(calling(1, CommittableOffset::commitJavadsl)).toMat(Sink.ignore(), Keep.right());
+            case COMMIT_BATCHES ->
+                offsets.batch(
+                                Ending.IN_FLIGHT,
+                                first -> ConsumerMessage.createCommittableOffsetBatch(first),
+                                (batch, next) -> batch.updated(next))
+                        .mapAsync(1, batch -> batch.commitJavadsl())
+                        .toMat(Sink.ignore(), Keep.right());
             case COMMITTABLE_SINK -> envelopes.toMat(Producer.committableSink(producer, committer), Keep.right());
-            case FLEXI_FLOW_AND_COMMITTER -> envelopes
-                    .via(Producer.flexiFlow(producer))
-                    .map(results -> results.passThrough())
-                    .toMat(Committer.sink(committer), Keep.right());
-            case SEND_PRODUCER_AND_COMMITTER -> sending(
-                    Pair::first, offsets.toMat(Committer.sink(committer), Keep.right()));
+            case FLEXI_FLOW_AND_COMMITTER ->
+                envelopes
+                        .via(Producer.flexiFlow(producer))
+                        .map(results -> results.passThrough())
+                        .toMat(Committer.sink(committer), Keep.right());
+            case SEND_PRODUCER_AND_COMMITTER ->
+                sending(Pair::first, offsets.toMat(Committer.sink(committer), Keep.right()));
             case COMMITTER_SINK_WITH_CONTEXT -> Committer.sinkWithOffsetContext(committer);
-            case COMMITTER_FLOW_WITH_CONTEXT -> pairs.via(Committer.flowWithOffsetContext(committer))
-                    .toMat(ending.behindTheFlow(), Keep.right());
-            case COMMITTABLE_SINK_WITH_CONTEXT -> withContext.toMat(
-                    Producer.committableSinkWithOffsetContext(producer, committer), Keep.right());
-            case FLOW_WITH_CONTEXT_AND_COMMITTER -> withContext
-                    .via(Producer.flowWithContext(producer))
-                    .toMat(Committer.sinkWithOffsetContext(committer), Keep.right());
+            case COMMITTER_FLOW_WITH_CONTEXT ->
+                pairs.via(Committer.flowWithOffsetContext(committer)).toMat(ending.behindTheFlow(), Keep.right());
+            case COMMITTABLE_SINK_WITH_CONTEXT ->
+                withContext.toMat(Producer.committableSinkWithOffsetContext(producer, committer), Keep.right());
+            case FLOW_WITH_CONTEXT_AND_COMMITTER ->
+                withContext
+                        .via(Producer.flowWithContext(producer))
+                        .toMat(Committer.sinkWithOffsetContext(committer), Keep.right());
             default -> throw new IllegalArgumentException(of.way() + " commits no offsets");
         };
     }

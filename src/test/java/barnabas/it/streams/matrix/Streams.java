@@ -71,7 +71,7 @@ final class Streams {
     /** Returns the control of the newest source, if it has one. A source that a restart creates later is stopped. */
     synchronized @Nullable Control close() {
         closed = true;
-        return controls.isEmpty() ? null : controls.get(controls.size() - 1);
+        return controls.isEmpty() ? null : controls.getLast();
     }
 
     <T> CompletionStage<Done> ofOneSource(

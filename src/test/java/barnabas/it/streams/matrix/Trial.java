@@ -176,8 +176,8 @@ final class Trial {
                         || switch (promise) {
                             case FROM_THE_START -> hasTheLastRecords(member.processed);
                             case FROM_STORED_OFFSETS -> hasTheLastRecords(processed);
-                            default -> (promise == Promise.AT_MOST_ONCE || hasTheLastRecords(processed))
-                                    && allIsCommitted();
+                            default ->
+                                (promise == Promise.AT_MOST_ONCE || hasTheLastRecords(processed)) && allIsCommitted();
                         });
         return !member.result.isCompletedExceptionally();
     }
@@ -188,8 +188,9 @@ final class Trial {
     }
 
     private Moment awaitEnd(Member member, End end) throws Exception {
-        waitUntil(() -> "these futures hang: " + member.pending(), () -> member.pending()
-                .isEmpty());
+        waitUntil(
+                () -> "these futures hang: " + member.pending(),
+                () -> member.pending().isEmpty());
         Moment moment = observe();
         // A sink behind a cancelled flow knows nothing of what the flow holds.
         if (end != End.CANCELLATION_BEHIND) {
@@ -218,12 +219,11 @@ final class Trial {
 
         // A producer passes a failure on behind its results. Their commit may come too late, and fail the stream first.
         boolean mayBeMasked = promise == Promise.AT_LEAST_ONCE && of.way().writes();
-        boolean asExpected =
-                switch (outcome) {
-                    case SUCCESS -> failure == null;
-                    case FAILURE -> Ending.isPlanned(failure) || (failure != null && mayBeMasked);
-                    case ANY -> true;
-                };
+        boolean asExpected = switch (outcome) {
+            case SUCCESS -> failure == null;
+            case FAILURE -> Ending.isPlanned(failure) || (failure != null && mayBeMasked);
+            case ANY -> true;
+        };
         if (!asExpected) {
             problems.add("member " + members.indexOf(member) + " should end with " + outcome + ", but its failure is "
                     + failure);
@@ -267,8 +267,9 @@ final class Trial {
     }
 
     private static Map<Integer, Long> offsets(Map<Integer, OffsetAndMetadata> committed) {
-        return committed.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue()
-                .offset()));
+        return committed.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().offset()));
     }
 
     private void awaitEmptyGroup() {

@@ -141,16 +141,18 @@ final class Ends extends Programs {
         AtomicInteger runs = new AtomicInteger();
         DrainingControl<Done> control = Consumer.committablePartitionedSource(
                         consumer(), Subscriptions.topics(input.name()))
-                .mapAsyncUnordered(10, pair -> RestartSource.onFailuresWithBackoff(restarts, () -> {
-                            boolean first = runs.incrementAndGet() == 1;
-                            return pair.second().map(message -> {
-                                if (first) {
-                                    throw new IllegalStateException("the first run fails");
-                                }
-                                return message.committableOffset();
-                            });
-                        })
-                        .runWith(Committer.sink(committer()), system()))
+                .mapAsyncUnordered(
+                        10,
+                        pair -> RestartSource.onFailuresWithBackoff(restarts, () -> {
+                                    boolean first = runs.incrementAndGet() == 1;
+                                    return pair.second().map(message -> {
+                                        if (first) {
+                                            throw new IllegalStateException("the first run fails");
+                                        }
+                                        return message.committableOffset();
+                                    });
+                                })
+                                .runWith(Committer.sink(committer()), system()))
                 .toMat(Sink.ignore(), Consumer::createDrainingControl)
                 .run(system());
         // One run has failed, its partition was emitted anew, and its source has been run again.

@@ -70,9 +70,10 @@ record Group(String id, Admin admin) {
 
     /** The number of partitions of each member. */
     Map<String, Integer> members() throws Exception {
-        return descriptions().stream().collect(toMap(MemberDescription::consumerId, member -> member.assignment()
-                .topicPartitions()
-                .size()));
+        return descriptions().stream()
+                .collect(toMap(
+                        MemberDescription::consumerId,
+                        member -> member.assignment().topicPartitions().size()));
     }
 
     private Collection<MemberDescription> descriptions() throws Exception {

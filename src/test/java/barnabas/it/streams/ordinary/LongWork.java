@@ -139,8 +139,10 @@ final class LongWork extends Programs {
         CompletionStage<Done> done = Consumer.committableSource(
                         consumer().withStopTimeout(Duration.ofSeconds(30)), Subscriptions.topics(input.name()))
                 .take(3)
-                .mapAsync(3, message -> new CompletableFuture<CommittableMessage<String, String>>()
-                        .completeOnTimeout(message, millis, TimeUnit.MILLISECONDS))
+                .mapAsync(
+                        3,
+                        message -> new CompletableFuture<CommittableMessage<String, String>>()
+                                .completeOnTimeout(message, millis, TimeUnit.MILLISECONDS))
                 .map(CommittableMessage::committableOffset)
                 .runWith(Committer.sink(committer()), system());
 
