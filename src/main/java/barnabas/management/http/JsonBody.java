@@ -70,16 +70,17 @@ record JsonBody(JsonNode value, List<String> ignored) {
                         + at(tokens.currentTokenLocation()) + ", which is not valid text.");
             }
             switch (token) {
-                case JsonToken.START_OBJECT -> openObjects.push(new HashSet<>());
-                case JsonToken.END_OBJECT -> openObjects.pop();
-                case JsonToken.FIELD_NAME -> {
+                case START_OBJECT -> openObjects.push(new HashSet<>());
+                case END_OBJECT -> openObjects.pop();
+                case FIELD_NAME -> {
                     boolean repeated = !openObjects.element().add(tokens.getText());
                     boolean unknown = context.getParent().inRoot() && !known.contains(tokens.getText());
                     if ((repeated || unknown) && ignored.size() < IGNORED_MAX) {
                         ignored.add(context.pathAsPointer().toString().substring(1));
                     }
                 }
-                default -> {}
+                // An empty body has no token.
+                case null, default -> {}
             }
         } while (!tokens.getParsingContext().inRoot());
         return List.copyOf(ignored);
