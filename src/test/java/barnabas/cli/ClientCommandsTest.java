@@ -35,6 +35,7 @@ class ClientCommandsTest {
                         "group",
                         "transaction",
                         "schema",
+                        "mirror",
                         "cluster",
                         "remote",
                         "produce",

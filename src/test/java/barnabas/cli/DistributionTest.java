@@ -137,7 +137,9 @@ class DistributionTest {
         Path uncommented =
                 Files.writeString(folder.resolve("node.conf"), example.replaceAll("(?m)^( +)# ([a-z.-]+ = )", "$1$2"));
         Path closed = Files.writeString(folder.resolve("closed.conf"), "barnabas.security.exposed = refuse");
-        assertThat(NodeConfig.load(DISTRIBUTION.resolve("conf/node.conf"))).isEqualTo(NodeConfig.load(closed));
+        // In the same folder, because the default folder of mirrors is beside the file.
+        Path unchanged = Files.writeString(folder.resolve("example.conf"), example);
+        assertThat(NodeConfig.load(unchanged)).isEqualTo(NodeConfig.load(closed));
         var known = NodeConfig.load(uncommented);
         var defaults = NodeConfig.load(null);
         assertThat(known.log()).isEqualTo(defaults.log());

@@ -9,6 +9,7 @@ import barnabas.config.TopicSettings.TimestampType;
 import barnabas.model.Outcome;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.config.TopicConfig;
@@ -23,13 +24,12 @@ class TopicConfigsTest {
     }
 
     @Test
-    void allKeysOfKafkasTopicConfigExistExceptTheOneThatKafkaFourRemoved() throws IllegalAccessException {
+    void allKeysOfKafkasTopicConfigExistExceptThoseThatTheManualNames() throws IllegalAccessException {
+        Set<String> absent = Set.of("message.downconversion.enable", "max.decompressed.message.bytes");
         for (var field : TopicConfig.class.getFields()) {
             if (field.getName().endsWith("_CONFIG") && !field.isAnnotationPresent(Deprecated.class)) {
                 String key = (String) field.get(null);
-                assertThat(TopicConfigs.names().contains(key))
-                        .as(key)
-                        .isEqualTo(!key.equals("message.downconversion.enable"));
+                assertThat(TopicConfigs.names().contains(key)).as(key).isEqualTo(!absent.contains(key));
             }
         }
     }

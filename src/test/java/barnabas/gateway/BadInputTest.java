@@ -113,12 +113,20 @@ class BadInputTest {
     }
 
     @Test
+    void millionsOfFieldsInABodyAreRefused() {
+        ByteBuffer frame = ByteBuffer.allocate(3 << 20);
+        // Metadata v0, client id null, then a count of topics, and empty names to the end.
+        frame.put(new byte[] {0, 3, 0, 0, 0, 0, 0, 1, -1, -1}).putInt(900_000);
+        assertClosedWithALine(RawClient.framed(frame.rewind()), "more fields than limit=");
+    }
+
+    @Test
     void millionsOfTaggedFieldsInAHeaderAreRefused() {
         ByteBuffer frame = ByteBuffer.allocate(3 << 20);
         // Metadata v9 (header v2), client id null, then a count of tagged fields and fields (tag 0, size 0) to the end.
         frame.put(new byte[] {0, 3, 0, 9, 0, 0, 0, 1, -1, -1, -1, -1, -1, 0x07});
         frame.position(0).limit(3 << 20);
-        assertClosedWithALine(RawClient.framed(frame), "more fields than limit=");
+        assertClosedWithALine(RawClient.framed(frame), "malformed: Tried to read 16777215 tagged fields");
     }
 
     @Test

@@ -51,6 +51,7 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -207,7 +208,7 @@ class KnownFaultsIT {
     /** CVE-2026-111115: before the client had authenticated, each of these fields became an object that was kept. */
     @Test
     void unknownFieldsInAHeaderAreSkipped() {
-        int count = 15_000;
+        int count = MessageUtil.MAX_TAGGED_FIELD_COUNT;
         ByteBuffer request = ByteBuffer.allocate(32 << 10);
         request.putShort(ApiKeys.API_VERSIONS.id).putShort((short) 4).putInt(7).putShort((short) -1);
         ByteUtils.writeUnsignedVarint(count, request);

@@ -38,8 +38,8 @@ class JsonBodiesTest {
                 .toList();
     }
 
-    private static JsonNode post(Operation operation, String body, int status) {
-        HttpResponse<String> answer = broker.post(ROOT, operation.pathFor("orders"), body);
+    private static JsonNode send(Operation operation, String body, int status) {
+        HttpResponse<String> answer = broker.sendJson(ROOT, operation.method(), operation.pathFor("orders"), body);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
         return TestNode.json(answer);
     }
@@ -57,7 +57,7 @@ class JsonBodiesTest {
     @MethodSource("withBodies")
     void textAfterTheFirstValueIsRefused(Operation operation) {
         for (String more : List.of(operation.body(), "and", "]")) {
-            assertThat(post(operation, operation.body() + "\n  " + more, 400)
+            assertThat(send(operation, operation.body() + "\n  " + more, 400)
                             .at("/error")
                             .asText())
                     .isEqualTo("The body has more text after its JSON value, at line 2, column 3. Send one value in"
@@ -68,9 +68,9 @@ class JsonBodiesTest {
     @ParameterizedTest
     @MethodSource("withBodies")
     void anErrorNamesLineAndColumn(Operation operation) {
-        assertThat(post(operation, "{\n\"a\": 1,\n\"b\" 2}", 400).at("/error").asText())
+        assertThat(send(operation, "{\n\"a\": 1,\n\"b\" 2}", 400).at("/error").asText())
                 .startsWith("The body is not valid JSON at line 3, column 5: ");
-        assertThat(post(operation, "{\"a\":[1", 400).at("/error").asText())
+        assertThat(send(operation, "{\"a\":[1", 400).at("/error").asText())
                 .startsWith("The body is not valid JSON at line 1, column 8: ")
                 .doesNotContain("Source");
     }
@@ -81,7 +81,7 @@ class JsonBodiesTest {
         String body = "{\"colour\":1"
                 + (operation.body().equals("{}") ? "}" : "," + operation.body().substring(1));
 
-        assertThat(TestNode.json(broker.post(ROOT, operation.pathFor("imagined"), body))
+        assertThat(TestNode.json(broker.sendJson(ROOT, operation.method(), operation.pathFor("imagined"), body))
                         .at("/ignored"))
                 .hasToString("[\"colour\"]");
     }

@@ -223,9 +223,13 @@ public final class SecuredNode implements AutoCloseable {
     }
 
     HttpResponse<String> post(String authorization, String path, String body) {
+        return sendJson(authorization, "POST", path, body);
+    }
+
+    HttpResponse<String> sendJson(String authorization, String method, String path, String body) {
         return node.send(request(authorization, path)
                 .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(body)));
+                .method(method, BodyPublishers.ofString(body)));
     }
 
     HttpResponse<InputStream> stream(String authorization, String path) {

@@ -43,8 +43,6 @@ record UserProgram(Path folder) {
                         "-Xlint:-deprecation",
                         "-proc:none",
                         "-g:none",
-                        "--release",
-                        "17",
                         "-cp",
                         System.getProperty("java.class.path"),
                         "-d",
@@ -74,6 +72,9 @@ record UserProgram(Path folder) {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx256m",
+                // As in docs/guides/client.md. Java would print warnings about Akka and the codecs.
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-Dlogback.configurationFile=" + silent,
                 "-Dconfig.file=" + folder.resolveSibling("library.conf"),
                 "-cp",

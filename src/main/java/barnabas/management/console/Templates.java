@@ -2,6 +2,7 @@ package barnabas.management.console;
 
 import akka.http.javadsl.model.HttpResponse;
 import io.pebbletemplates.pebble.PebbleEngine;
+import io.pebbletemplates.pebble.attributes.methodaccess.AllowlistMethodAccessValidator;
 import io.pebbletemplates.pebble.loader.ClasspathLoader;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -32,6 +33,10 @@ final class Templates {
                 .defaultEscapingStrategy(ESCAPING)
                 .autoEscaping(true)
                 .strictVariables(true)
+                .methodAccessValidator(AllowlistMethodAccessValidator.builder()
+                        .allowDefaults()
+                        .allowPackages("barnabas.management")
+                        .build())
                 .defaultLocale(Locale.ROOT)
                 .build();
     }

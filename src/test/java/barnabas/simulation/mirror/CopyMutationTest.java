@@ -32,7 +32,7 @@ class CopyMutationTest {
                 SourceGroup.class, "CopyOffsets copy(", "Math.min(at.offset(), report.end())", "at.offset()"),
         Y15_OVERWRITES_A_GROUP_WITH_MEMBERS(CopiedOffsets.class, "Errors validate(", "group.hasMembers()", "false"),
         Y15_OVERWRITES_A_CLIENTS_OFFSET(
-                CopiedOffsets.class, "offsetRecords() {", "present.leaderEpoch() != LEADER_EPOCH", "false"),
+                CopiedOffsets.class, "offsetRecords() {", "ownOffset(copied).isPresent()", "false"),
         Y15_SHOWS_CLIENTS_A_FOREIGN_EPOCH(CopiedOffsets.class, "int withoutMark(", "Position.NO_EPOCH", "leaderEpoch"),
         Y16_OVERWRITES_AN_OPENED_PARTITION(CopiedOffsets.class, "shareRecords() {", "present.token() == TOKEN", "true"),
         Y19_IGNORES_STOPS(PromotionCheck.class, "String ofCopy(", "stop != null", "false"),
