@@ -76,8 +76,9 @@
     <unit-tests.forks>4</unit-tests.forks>
     <kills>2</kills>
     <!-- For the processes that run tests, because they are short. Metaspace begins large, because each time that it
-         grows, Java collects all garbage. The verification of bytecode would take a tenth of the processor time. -->
-    <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+         grows, Java collects all garbage. The verification of bytecode would take a tenth of the processor time.
+         The last two options turn off Java's warnings about Akka and the codecs. -->
+    <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
     <!-- Starts these processes, and removes what they leave behind. -->
     <jvm>${project.basedir}/src/test/bin/java</jvm>
     <!-- Heap of the processes that run the integration tests. They remember everything that was sent. -->

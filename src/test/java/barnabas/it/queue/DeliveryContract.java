@@ -180,6 +180,8 @@ abstract class DeliveryContract extends ShareContract {
         }
 
         try {
+            // Java's consumer can fail an acknowledgement by itself if it has just lost the partition to a new member.
+            queue.awaitAssignments(running.size(), 4);
             queue.write(
                     Map.of("batch.size", 500),
                     values.stream()

@@ -149,6 +149,18 @@ final class TestQueue implements AutoCloseable {
                 }));
     }
 
+    /** Waits until so many members share so many partitions, and each has got its last assignment. */
+    void awaitAssignments(int members, int partitions) {
+        await().pollInterval(CHECKS).ignoreExceptions().untilAsserted(() -> {
+            var group = got(admin.describeShareGroups(List.of(name)).all()).get(name);
+            assertThat(group.members()).hasSize(members).allMatch(member -> member.memberEpoch() == group.groupEpoch());
+            assertThat(group.members().stream()
+                            .flatMap(member -> member.assignment().topicPartitions().stream())
+                            .distinct())
+                    .hasSize(partitions);
+        });
+    }
+
     void awaitLag(long lag) {
         await().pollInterval(CHECKS)
                 .untilAsserted(() -> assertThat(offsets())
