@@ -39,6 +39,7 @@
     <logback.version>1.6.10</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <!-- The test kit is compiled for applications with JUnit 5. -->
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- From 1.10 on, jqwik restricts how it may be used. -->

@@ -208,7 +208,7 @@ class RefusalsIT {
         settings.keySet().removeIf(name -> name.startsWith("ssl.key"));
         assertRefused(
                 SslAuthenticationException.class,
-                "Received fatal alert: bad_certificate",
+                "Received fatal alert: certificate_required",
                 i -> connect(broker.clients(ENCRYPTED), settings));
     }
 

@@ -37,7 +37,7 @@ final class TlsRefusal {
                 || cause instanceof SSLProtocolException
                 || cause instanceof SSLPeerUnverifiedException
                 || cause instanceof SSLKeyException
-                || message.startsWith(ALERT)
+                || message.contains(ALERT)
                 || message.contains(NO_TLS)
                 || message.contains(NO_TLS_EITHER);
     }

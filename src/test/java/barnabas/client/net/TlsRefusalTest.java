@@ -14,7 +14,7 @@ class TlsRefusalTest {
     void aRejectedCertificateIsNotRetried() {
         var refusal = new SSLHandshakeException("PKIX path building failed");
         assertThat(TlsRefusal.findIn(new CompletionException(refusal))).isSameAs(refusal);
-        assertThat(TlsRefusal.findIn(new SSLException("Received fatal alert: bad_certificate")))
+        assertThat(TlsRefusal.findIn(new SSLException("(bad_certificate) Received fatal alert: bad_certificate")))
                 .isNotNull();
         assertThat(TlsRefusal.findIn(new SSLException("Unsupported or unrecognized SSL message")))
                 .isNotNull();
