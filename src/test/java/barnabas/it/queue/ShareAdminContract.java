@@ -41,7 +41,7 @@ abstract class ShareAdminContract extends AcknowledgementContract {
         queue.worker(IMPLICIT_BATCHES, Map.of("client.id", "worker", "client.rack", "east"))
                 .accept(1);
 
-        ShareGroupDescription group = describe();
+        ShareGroupDescription group = queue.describe();
         assertThat(group.groupState()).isEqualTo(GroupState.STABLE);
         assertThat(group.targetAssignmentEpoch()).isPositive().isEqualTo(group.groupEpoch());
         assertThat(group.members()).singleElement().satisfies(member -> {
@@ -59,7 +59,7 @@ abstract class ShareAdminContract extends AcknowledgementContract {
                 .doesNotContain(queue.name());
 
         leave();
-        assertThat(describe().members()).isEmpty();
+        assertThat(queue.describe().members()).isEmpty();
     }
 
     @Test
@@ -102,7 +102,7 @@ abstract class ShareAdminContract extends AcknowledgementContract {
 
         got(queue.reset(queue.partition(), second));
 
-        assertThat(describe().groupState()).isEqualTo(GroupState.EMPTY);
+        assertThat(queue.describe().groupState()).isEqualTo(GroupState.EMPTY);
         queue.awaitOffsets(second, 2);
         assertThat(deliveries(queue.worker(IMPLICIT_BATCHES).accept(2))).containsExactly("b#1", "c#1");
     }
@@ -119,7 +119,7 @@ abstract class ShareAdminContract extends AcknowledgementContract {
         leave();
 
         got(deleteGroup());
-        assertThatThrownBy(this::describe).hasCauseInstanceOf(GroupIdNotFoundException.class);
+        assertThatThrownBy(queue::describe).hasCauseInstanceOf(GroupIdNotFoundException.class);
         queue.set("share.auto.offset.reset", "earliest");
         assertThat(deliveries(queue.worker(IMPLICIT_BATCHES).accept(1))).containsExactly("a#1");
     }
@@ -137,7 +137,7 @@ abstract class ShareAdminContract extends AcknowledgementContract {
 
     @Test
     void unknownGroupsTopicsAndPartitionsAreRefused() throws Exception {
-        assertThatThrownBy(this::describe).hasCauseInstanceOf(GroupIdNotFoundException.class);
+        assertThatThrownBy(queue::describe).hasCauseInstanceOf(GroupIdNotFoundException.class);
         assertFails(deleteOffsets(queue.name()), GroupIdNotFoundException.class);
         assertFails(deleteGroup(), GroupIdNotFoundException.class);
         assertThat(queue.offsets()).isEmpty();
@@ -164,7 +164,7 @@ abstract class ShareAdminContract extends AcknowledgementContract {
 
         assertThatThrownBy(queue.worker(IMPLICIT_BATCHES)::take).isInstanceOf(GroupIdNotFoundException.class);
         assertFails(queue.reset(queue.partition(), 0), GroupIdNotFoundException.class);
-        assertThatThrownBy(this::describe).hasCauseInstanceOf(GroupIdNotFoundException.class);
+        assertThatThrownBy(queue::describe).hasCauseInstanceOf(GroupIdNotFoundException.class);
     }
 
     @ParameterizedTest
@@ -194,12 +194,7 @@ abstract class ShareAdminContract extends AcknowledgementContract {
 
     private void leave() {
         queue.closeWorkers();
-        await().until(() -> describe().groupState() == GroupState.EMPTY);
-    }
-
-    private ShareGroupDescription describe() throws Exception {
-        return got(queue.admin().describeShareGroups(List.of(queue.name())).all())
-                .get(queue.name());
+        await().until(() -> queue.describe().groupState() == GroupState.EMPTY);
     }
 
     private Collection<GroupListing> list(ListGroupsOptions options) throws Exception {

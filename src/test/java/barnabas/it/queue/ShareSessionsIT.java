@@ -70,10 +70,7 @@ class ShareSessionsIT extends SessionContract {
                 .toList();
         await().pollInSameThread().ignoreExceptions().untilAsserted(() -> {
             workers.forEach(Worker::poll);
-            var group = got(queue.admin()
-                            .describeShareGroups(List.of(queue.name()))
-                            .all())
-                    .get(queue.name());
+            var group = queue.describe();
             assertThat(group.members()).hasSize(3).allMatch(member -> member.memberEpoch() == group.groupEpoch());
         });
 

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -149,10 +150,14 @@ final class TestQueue implements AutoCloseable {
                 }));
     }
 
+    ShareGroupDescription describe() throws Exception {
+        return got(admin.describeShareGroups(List.of(name)).all()).get(name);
+    }
+
     /** Waits until so many members share so many partitions, and each has got its last assignment. */
     void awaitAssignments(int members, int partitions) {
         await().pollInterval(CHECKS).ignoreExceptions().untilAsserted(() -> {
-            var group = got(admin.describeShareGroups(List.of(name)).all()).get(name);
+            var group = describe();
             assertThat(group.members()).hasSize(members).allMatch(member -> member.memberEpoch() == group.groupEpoch());
             assertThat(group.members().stream()
                             .flatMap(member -> member.assignment().topicPartitions().stream())
