@@ -26,8 +26,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <akka-http.version>10.5.3</akka-http.version>
     <akka-management.version>1.4.0</akka-management.version>
-    <!-- Brokers use internal classes of this line of Kafka, which 4.4 has moved. The client works with both. -->
-    <kafka.version>4.3.2</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <!-- Akka needs Jackson 2. So does json-schema-validator 2, unlike its version 3. -->
     <jackson.version>2.23.1</jackson.version>
     <avro.version>1.12.2</avro.version>
@@ -806,7 +805,7 @@
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-clients</artifactId>
-                  <version>4.4.0</version>
+                  <version>4.3.2</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -1447,7 +1446,7 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- The oldest share consumer, and the first broker with dead letters. -->
+                <!-- The older share consumers. -->
                 <id>other-kafka-versions</id>
                 <phase>pre-integration-test</phase>
                 <goals>
@@ -1460,8 +1459,8 @@
                       <arg value="-Dkafka-tools=${project.build.directory}/kafka-4.2.2"/>
                     </exec>
                     <exec executable="${maven.home}/bin/mvn" failonerror="true">
-                      <arg line="--batch-mode --quiet --file src/test/kafka-tools/pom.xml package -Dkafka.version=4.4.0"/>
-                      <arg value="-Dkafka-tools=${project.build.directory}/kafka-4.4.0"/>
+                      <arg line="--batch-mode --quiet --file src/test/kafka-tools/pom.xml package -Dkafka.version=4.3.2"/>
+                      <arg value="-Dkafka-tools=${project.build.directory}/kafka-4.3.2"/>
                     </exec>
                   </target>
                 </configuration>

@@ -9,7 +9,7 @@
   <packaging>pom</packaging>
   <properties>
     <!-- The build that calls this one says otherwise when it has another. -->
-    <kafka.version>4.3.2</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <!-- The oldest clients that Kafka 4 serves. -->
     <old-kafka.version>2.1.1</old-kafka.version>
   </properties>

@@ -85,8 +85,8 @@ class KafkaVersionsTest {
     }
 
     @Test
-    void everyClassAndMemberThatTheClientUsesIsInTheNewerVersion() throws Exception {
-        try (URLClassLoader loader = beside("4.4.0");
+    void everyClassAndMemberThatTheClientUsesIsInThePreviousVersion() throws Exception {
+        try (URLClassLoader loader = beside("4.3.2");
                 Stream<Path> files = Files.walk(CLASSES.resolve("barnabas/client"))) {
             List<String> client = files.map(file -> CLASSES.relativize(file).toString())
                     .filter(file -> file.endsWith(".class"))

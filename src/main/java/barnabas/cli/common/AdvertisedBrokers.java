@@ -15,8 +15,8 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
  * Asks a bootstrap address for the addresses that the brokers advertise. Kafka's admin client reveals them only if it can
@@ -51,6 +51,7 @@ final class AdvertisedBrokers {
     private static NetworkClient client(AdminClientConfig config, Metrics metrics) {
         return ClientUtils.createNetworkClient(
                 config,
+                config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG),
                 "barnabas-cli",
                 metrics,
                 "bootstrap",

@@ -70,7 +70,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
     private static OffsetCommitRequestData knownOffsets(TxnOffsetCommitRequestData body, MetadataImage image) {
         return new OffsetCommitRequestData()
                 .setGroupId(body.groupId())
-                .setGenerationIdOrMemberEpoch(body.generationId())
+                .setGenerationIdOrMemberEpoch(body.generationIdOrMemberEpoch())
                 .setMemberId(body.memberId())
                 .setGroupInstanceId(body.groupInstanceId())
                 .setTopics(body.topics().stream()

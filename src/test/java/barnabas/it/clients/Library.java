@@ -52,15 +52,13 @@ enum Library {
                 arguments);
     }
 
-    /** Both use the Node.js that is installed with {@code platformatic-kafka}, because Debian's is too old for that. */
     private static Program node(Path output, String library, String program, List<String> arguments) throws Exception {
-        String node = Program.install("platformatic-kafka").resolve("bin/node").toString();
         return run(
                 output,
                 Map.of(
                         "NODE_PATH",
                         Program.install(library).resolve("node_modules").toString()),
-                List.of(node, NODE_HEAP, PROGRAMS.resolve(program).toString()),
+                List.of("node", NODE_HEAP, PROGRAMS.resolve(program).toString()),
                 arguments);
     }
 

@@ -34,7 +34,7 @@ class NewerShareConsumerFailoverIT {
 
     /** The fault is never undone. */
     private static long longestWaitMs(Fault fault) throws Exception {
-        try (ToolSession clients = KafkaTools.session(KafkaTools.jars("4.4.0"));
+        try (ToolSession clients = KafkaTools.session(KafkaTools.jars());
                 Cluster cluster = Cluster.proxied().start()) {
             cluster.createTopic(QUEUE, 1, Map.of());
             try (Workload ignored = new Workload(cluster, QUEUE, 1).write("jobs", Workload.DEFAULTS, PER_SECOND)) {

@@ -237,9 +237,10 @@ final class PermissionRows {
                 ApiKeys.DESCRIBE_PRODUCERS,
                 0,
                 () -> new DescribeProducersRequestData()
-                        .setTopics(List.of(new DescribeProducersRequestData.TopicRequest()
-                                .setName(TOPIC)
-                                .setPartitionIndexes(List.of(0)))),
+                        .setTopics(new DescribeProducersRequestData.TopicRequestCollection(
+                                List.of(new DescribeProducersRequestData.TopicRequest()
+                                        .setName(TOPIC)
+                                        .setPartitionIndexes(List.of(0))))),
                 topic(READ));
         for (AclBinding right : List.of(topic(CREATE), ofCluster(CREATE))) {
             row(

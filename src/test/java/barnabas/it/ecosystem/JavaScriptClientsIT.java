@@ -24,30 +24,27 @@ class JavaScriptClientsIT {
     @Test
     void kafkajsCopiesOnceAndInOrder() throws Exception {
         CopyingClient client = new CopyingClient(brokers, "kafkajs", Set.of());
-        assertThat(copy(client, "node", "kafkajs.js", "kafkajs")).isEqualTo(Feed.lines(0, Feed.COUNT));
+        assertThat(copy(client, "kafkajs.js", "kafkajs")).isEqualTo(Feed.lines(0, Feed.COUNT));
     }
 
     /** This client contains librdkafka. */
     @Test
     void confluentKafkaJavascriptCopiesOnceAndInOrder() throws Exception {
         CopyingClient client = new CopyingClient(brokers, "confluent-kafka-javascript", Set.of());
-        assertThat(copy(client, "node", "kafkajs.js", "@confluentinc/kafka-javascript"))
-                .isEqualTo(Feed.lines(0, Feed.COUNT));
+        assertThat(copy(client, "kafkajs.js", "@confluentinc/kafka-javascript")).isEqualTo(Feed.lines(0, Feed.COUNT));
     }
 
     /**
-     * This client needs a newer Node.js than Debian has. In a transaction, it sends offsets only to the coordinator that the
-     * group had when the records were read.
+     * In a transaction, this client sends offsets only to the coordinator that the group had when the records were read.
      */
     @Test
     void platformaticKafkaCopiesOnceAndInOrder() throws Exception {
         CopyingClient client = new CopyingClient(brokers, "platformatic-kafka", Set.of(CoordinatorType.GROUP));
-        Path node = Program.install(client.name()).resolve("bin/node");
-        assertThat(copy(client, node.toString(), "platformatic.js")).isEqualTo(Feed.lines(0, Feed.COUNT));
+        assertThat(copy(client, "platformatic.js")).isEqualTo(Feed.lines(0, Feed.COUNT));
     }
 
-    private List<String> copy(CopyingClient client, String node, String program, String... arguments) throws Exception {
+    private List<String> copy(CopyingClient client, String program, String... arguments) throws Exception {
         Path modules = Program.install(client.name()).resolve("node_modules");
-        return client.run(folder, Map.of("NODE_PATH", modules.toString()), node, program, arguments);
+        return client.run(folder, Map.of("NODE_PATH", modules.toString()), "node", program, arguments);
     }
 }

@@ -14,7 +14,7 @@ class DeadLettersOnKafkaIT extends DeadLetterContract {
 
     @BeforeAll
     static void startKafka() throws Exception {
-        kafka = ShareBrokers.kafka(KafkaTools.jars("4.4.0"));
+        kafka = ShareBrokers.kafka(KafkaTools.jars());
     }
 
     @Override

@@ -58,7 +58,7 @@ abstract class ShareToolsContract extends ShareContract {
     }
 
     static Stream<Arguments> versionsAndModes() {
-        return Stream.of("4.2.2", "4.4.0")
+        return Stream.of("4.2.2", "4.3.2")
                 .flatMap(version -> Stream.of(Mode.values()).map(mode -> Arguments.of(version, mode)));
     }
 
@@ -82,7 +82,7 @@ abstract class ShareToolsContract extends ShareContract {
 
     @ParameterizedTest
     @NullSource
-    @ValueSource(strings = {"4.2.2", "4.4.0"})
+    @ValueSource(strings = {"4.2.2", "4.3.2"})
     void aGroupWithAMemberIsListedAndDescribedButCannotBeChanged(String other) throws Exception {
         version = other;
         String name = queue.name();
@@ -142,7 +142,6 @@ abstract class ShareToolsContract extends ShareContract {
 
     @Test
     void aShareGroupContinuesWhereAConsumerGroupHasStopped() throws Exception {
-        version = "4.4.0";
         queue.send("a", "b", "c");
         long second = queue.firstOffset() + 1;
         String consumers = queue.name() + "-consumers";
