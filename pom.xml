@@ -159,6 +159,12 @@
         <artifactId>lz4-java</artifactId>
         <version>${lz4.version}</version>
       </dependency>
+      <!-- kafka-clients 4.4.0 names an older version than 4.3.2 does. -->
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>1.1.10.13</version>
+      </dependency>
       <!-- It depends on an LZ4 library that is not maintained any more and reads out of bounds (CVE-2025-12183).
            kafka-clients depends on the successor, which has the same classes. -->
       <dependency>

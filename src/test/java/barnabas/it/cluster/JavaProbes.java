@@ -107,6 +107,7 @@ record JavaProbes(Cluster cluster, Probes probes) {
     }
 
     /** The application copies its input into a topic. The input of each partition is its number. */
+    @SuppressWarnings("removal") // StreamPartitioner has deprecated its only abstract method.
     void startKafkaStreams(String staying, Path state, String copies) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream(INPUT, Consumed.with(Serdes.String(), Serdes.String()))
