@@ -11,6 +11,7 @@ import barnabas.coordinator.RunningCoordinators;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.events.Events;
 import barnabas.gateway.RawClient;
+import barnabas.gateway.ServedApis;
 import barnabas.gateway.TestBroker;
 import barnabas.group.GroupSettings;
 import barnabas.metadata.MetadataImage;
@@ -111,7 +112,9 @@ class GroupProtocolTest {
     private static <T extends ApiMessage> T ask(int version, ApiMessage request, T response) {
         try (RawClient client = new RawClient(broker.port())) {
             ApiKeys api = ApiKeys.forId(request.apiKey());
-            int served = Math.max(api.oldestVersion(), Math.min(version, api.latestVersion()));
+            int served = Math.max(
+                    api.oldestVersion(),
+                    Math.min(version, ServedApis.of(List.of(api)).range(api).max()));
             return client.send(api, served, 1, request).receive(served, 1, response);
         }
     }
