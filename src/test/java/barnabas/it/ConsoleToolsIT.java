@@ -35,7 +35,7 @@ class ConsoleToolsIT {
     @Test
     void topicsAreCreatedDescribedAndConfigured() throws Exception {
         String topics = "org.apache.kafka.tools.TopicCommand";
-        String configs = "kafka.admin.ConfigCommand";
+        String configs = "org.apache.kafka.tools.ConfigCommand";
         assertThat(onBroker("", topics, "--create", "--topic", "tools", "--partitions", "2"))
                 .contains("Created topic tools.");
         assertThat(onBroker("", topics, "--describe", "--topic", "tools"))
@@ -46,7 +46,7 @@ class ConsoleToolsIT {
 
     @Test
     void logLevelsAreChangedAndDescribed() throws Exception {
-        String configs = "kafka.admin.ConfigCommand";
+        String configs = "org.apache.kafka.tools.ConfigCommand";
         onBroker("", configs, "--alter", "--broker-logger", "1", "--add-config", "barnabas.partition=DEBUG");
         assertThat(onBroker("", configs, "--describe", "--broker-logger", "1"))
                 .contains("barnabas.partition=DEBUG", "root=INFO");

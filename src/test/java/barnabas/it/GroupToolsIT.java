@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("kafka")
 class GroupToolsIT {
     private static final String GROUPS = "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand";
-    private static final String CONFIGS = "kafka.admin.ConfigCommand";
+    private static final String CONFIGS = "org.apache.kafka.tools.ConfigCommand";
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 10;
 

@@ -2,6 +2,7 @@ package barnabas.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.it.ecosystem.Program;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -46,12 +47,16 @@ public final class KafkaTools {
      * @param folder gets files with the tool's input and output
      */
     public static String run(Path folder, String input, String tool, String... arguments) throws Exception {
-        return run(folder, input, TOOLS + "/*", tool, arguments);
+        return run(folder, input, command("java", TOOLS + "/*", tool), arguments);
     }
 
     /** The same for a program of the tests that uses the classes of Kafka's broker. */
     public static String run(Path folder, Class<?> program, String... arguments) throws Exception {
-        return run(folder, "", TOOLS + "/*" + File.pathSeparator + classes(program), program.getName(), arguments);
+        return run(
+                folder,
+                "",
+                command("java", TOOLS + "/*" + File.pathSeparator + classes(program), program.getName()),
+                arguments);
     }
 
     /** Starts a process for many tools. */
@@ -62,7 +67,9 @@ public final class KafkaTools {
     /** The same with the tools of these jars. It can also run programs of the tests that use nothing else. */
     public static ToolSession session(Path jars) throws Exception {
         return new ToolSession(new ProcessBuilder(command(
-                        jars + "/*" + File.pathSeparator + classes(ToolRunner.class), ToolRunner.class.getName()))
+                        "java",
+                        jars + "/*" + File.pathSeparator + classes(ToolRunner.class),
+                        ToolRunner.class.getName()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start());
     }
@@ -74,19 +81,19 @@ public final class KafkaTools {
 
     /**
      * The same for a program of the tests, with an older version of Kafka's clients. The program can use nothing else.
+     * Java 21 runs it from its source, because the SASL of these clients needs a method that Java 24 has given up.
      */
     static String runWithOldClients(Path folder, Class<?> program, String... arguments) throws Exception {
         StringBuilder classPath = new StringBuilder(TOOLS.resolve("old") + "/*");
         try (DirectoryStream<Path> logging = Files.newDirectoryStream(TOOLS, "slf4j-*.jar")) {
             logging.forEach(jar -> classPath.append(File.pathSeparator).append(jar));
         }
-        classPath.append(File.pathSeparator).append(classes(program));
-        return run(folder, "", classPath.toString(), program.getName(), arguments);
+        Path java = Program.install("java-21").resolve("bin/java");
+        String source = "src/test/java/" + program.getName().replace('.', '/') + ".java";
+        return run(folder, "", command(java.toString(), classPath.toString(), source), arguments);
     }
 
-    private static String run(Path folder, String input, String classPath, String main, String... arguments)
-            throws Exception {
-        List<String> command = command(classPath, main);
+    private static String run(Path folder, String input, List<String> command, String... arguments) throws Exception {
         command.addAll(List.of(arguments));
         Path given = Files.writeString(folder.resolve("tool.in"), input);
         Path output = folder.resolve("tool.out");
@@ -103,7 +110,7 @@ public final class KafkaTools {
         return said;
     }
 
-    private static List<String> command(String classPath, String main) {
-        return new ArrayList<>(List.of("java", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", classPath, main));
+    private static List<String> command(String java, String classPath, String main) {
+        return new ArrayList<>(List.of(java, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", classPath, main));
     }
 }

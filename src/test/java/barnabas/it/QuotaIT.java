@@ -363,6 +363,6 @@ class QuotaIT {
         all[0] = "--bootstrap-server";
         all[1] = broker.bootstrap();
         System.arraycopy(arguments, 0, all, 2, arguments.length);
-        return KafkaTools.run(broker.folder(), "", "kafka.admin.ConfigCommand", all);
+        return KafkaTools.run(broker.folder(), "", "org.apache.kafka.tools.ConfigCommand", all);
     }
 }

@@ -225,7 +225,8 @@ public abstract class TransactionalContract {
             sent.addAndGet(10);
             return first.streamCompletion().toCompletableFuture().isDone();
         });
-        assertThat(refused(first.streamCompletion()).advice()).isEqualTo(Advice.GIVE_UP);
+        ClientException fenced = refused(first.streamCompletion());
+        assertThat(fenced.advice()).as(fenced.toString()).isEqualTo(Advice.GIVE_UP);
         awaitCount("fenced-out", sent.get());
         got(second.drainAndShutdown(system.dispatcher()));
         assertEachIsThereOnce("fenced-out", sent.get());

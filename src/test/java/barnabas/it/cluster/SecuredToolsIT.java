@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecuredToolsIT {
     private static final String ACLS = "org.apache.kafka.tools.AclCommand";
     private static final String TOPICS = "org.apache.kafka.tools.TopicCommand";
-    private static final String CONFIGS = "kafka.admin.ConfigCommand";
+    private static final String CONFIGS = "org.apache.kafka.tools.ConfigCommand";
     private static final String GROUPS = "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand";
     private static final String REASSIGN = "org.apache.kafka.tools.reassign.ReassignPartitionsCommand";
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required";

@@ -1,8 +1,8 @@
 package barnabas.it.queue;
 
-import static barnabas.it.queue.TestQueue.got;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import barnabas.it.Jobs;
 import java.time.Duration;
@@ -54,32 +54,16 @@ abstract class SessionContract extends ShareContract {
         }
     }
 
-    @Test
-    void shareGroupsCanBeSwitchedOnAlthoughTheyAre() throws Exception {
-        var update = Map.of("share.version", new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.UPGRADE));
+    @ParameterizedTest
+    @ValueSource(shorts = {1, 2})
+    void shareGroupsCanBeSwitchedOnAlthoughTheyAre(short version) throws Exception {
+        assumeFalse(isKafka() && version == 1, "for Apache Kafka, this is a downgrade");
+        var update = Map.of("share.version", new FeatureUpdate(version, FeatureUpdate.UpgradeType.UPGRADE));
 
         assertThat(queue.admin()
                         .updateFeatures(update, new UpdateFeaturesOptions())
                         .all())
                 .succeedsWithin(Duration.ofMinutes(1));
-    }
-
-    @Test
-    void aTopicThatIsDeletedWhileAWorkerPollsStaysDeleted() throws Exception {
-        queue.send("job");
-        Worker worker = queue.worker(Mode.IMPLICIT_BATCHES, Map.of("fetch.max.wait.ms", 500));
-        worker.accept(1);
-        worker.poll();
-
-        got(queue.admin().deleteTopics(List.of(queue.name())).all());
-
-        await().pollInSameThread()
-                .during(Duration.ofSeconds(7))
-                .atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> {
-                    assertThat(worker.poll()).isEmpty();
-                    assertThat(got(queue.admin().listTopics().names())).doesNotContain(queue.name());
-                });
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.it.BrokerProcess;
 import barnabas.it.Jobs;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,24 @@ class ShareSessionsIT extends SessionContract {
     }
 
     /** Rule Q5. */
+    @Test
+    void aTopicThatIsDeletedWhileAWorkerPollsStaysDeleted() throws Exception {
+        queue.send("job");
+        Worker worker = queue.worker(Mode.IMPLICIT_BATCHES, Map.of("fetch.max.wait.ms", 500));
+        worker.accept(1);
+        worker.poll();
+
+        got(queue.admin().deleteTopics(List.of(queue.name())).all());
+
+        await().pollInSameThread()
+                .during(Duration.ofSeconds(7))
+                .atMost(Duration.ofSeconds(20))
+                .untilAsserted(() -> {
+                    assertThat(worker.poll()).isEmpty();
+                    assertThat(got(queue.admin().listTopics().names())).doesNotContain(queue.name());
+                });
+    }
+
     @Test
     void idleWorkersGetTheJobsOfABusyOnesPartition() throws Exception {
         raisePartitionsTo(3);
