@@ -101,7 +101,7 @@ class TransactionToolsIT {
         broker.start();
         assertThat(dump("__transaction_state-0", ".log", "--transaction-log-decoder"))
                 .contains("\"transactionalId\":\"dumped\"")
-                .contains("\"transactionStatus\":3")
+                .contains("\"transactionStatus\":\"PrepareAbort\"")
                 .contains("\"transactionalId\":\"prepared\"")
                 .contains("\"nextProducerEpoch\":1");
         assertThat(dump("dumps-0", ".log", "--deep-iteration")).contains("endTxnMarker: ABORT");

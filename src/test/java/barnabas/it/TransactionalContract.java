@@ -70,6 +70,11 @@ public abstract class TransactionalContract {
     /** Comma-separated. */
     protected abstract String bootstrap();
 
+    /** Whether the coordinator can take the abort of a producer that it has just fenced for a repetition of its own. */
+    protected boolean confirmsAbortsOfFencedProducers() {
+        return false;
+    }
+
     private Clients clients() {
         return new Clients(bootstrap(), Map.of("isolation.level", "read_committed"));
     }
@@ -226,7 +231,8 @@ public abstract class TransactionalContract {
             return first.streamCompletion().toCompletableFuture().isDone();
         });
         ClientException fenced = refused(first.streamCompletion());
-        assertThat(fenced.advice()).as(fenced.toString()).isEqualTo(Advice.GIVE_UP);
+        boolean onlyTheLeaderKnew = confirmsAbortsOfFencedProducers() && fenced.getMessage().contains("was refused error=INVALID_PRODUCER_EPOCH");
+        assertThat(fenced.advice()).as(fenced.toString()).isEqualTo(onlyTheLeaderKnew ? Advice.RETRY : Advice.GIVE_UP);
         awaitCount("fenced-out", sent.get());
         got(second.drainAndShutdown(system.dispatcher()));
         assertEachIsThereOnce("fenced-out", sent.get());

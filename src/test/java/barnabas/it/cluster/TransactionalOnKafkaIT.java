@@ -42,6 +42,11 @@ class TransactionalOnKafkaIT extends TransactionalContract {
     }
 
     @Override
+    protected boolean confirmsAbortsOfFencedProducers() {
+        return true;
+    }
+
+    @Override
     protected String bootstrap() {
         return address();
     }

@@ -32,6 +32,10 @@ record Commands(Version version, BrokerProcess asked) {
                 new ProcessBuilder(words).redirectOutput(out.toFile()).redirectError(err.toFile());
         builder.environment().put("BARNABAS_BOOTSTRAP", asked.bootstrap());
         builder.environment().put("BARNABAS_MANAGEMENT", asked.management().getAuthority());
+        if (!version.equals(Version.NEW)) {
+            // The script of the oldest release does not yet turn off Java's warning about Akka.
+            builder.environment().merge("JAVA_OPTS", " --sun-misc-unsafe-memory-access=allow", String::concat);
+        }
         Process process = builder.start();
         if (!process.waitFor(ENDS_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
