@@ -8,6 +8,7 @@ import barnabas.events.Events;
 import barnabas.events.Requester;
 import barnabas.quota.Usage;
 import java.net.InetAddress;
+import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -41,6 +42,9 @@ public record ApiRequest<Q extends ApiMessage>(
 
     /** The {@link #software} of {@code barnabas.client}. */
     public static final String STREAMS_CLIENT = "barnabas-client";
+
+    /** The {@link #software} of librdkafka in the programs that are tested. */
+    static final Set<String> LIBRDKAFKA = Set.of("librdkafka", "confluent-kafka-python");
 
     public boolean isFromJavaClient() {
         return software.equals(JAVA_CLIENTS);

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param told the number of the last loss that the consumer knows of
  */
 record ConsumerSignals(Losses losses, long told) {
-    /** The names of librdkafka in the programs that are tested. */
-    private static final Set<String> LIBRDKAFKA = Set.of("librdkafka", "confluent-kafka-python");
 
     private static final short FETCH_BY_TOPIC_ID_SINCE = 13;
     private static final int WITHOUT_FETCH_SESSION = -1;
@@ -32,7 +30,7 @@ record ConsumerSignals(Losses losses, long told) {
         if (request.isFromJavaClient() && request.version() >= FETCH_BY_TOPIC_ID_SINCE) {
             return new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_TOPIC_ID_ERROR.code());
         }
-        if (!LIBRDKAFKA.contains(request.software()) || fetch.sessionEpoch() != WITHOUT_FETCH_SESSION) {
+        if (!ApiRequest.LIBRDKAFKA.contains(request.software()) || fetch.sessionEpoch() != WITHOUT_FETCH_SESSION) {
             return null;
         }
         // librdkafka pauses the partition for half a second, so the consumers of other topics are left alone.

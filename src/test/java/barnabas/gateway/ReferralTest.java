@@ -17,6 +17,8 @@ class ReferralTest {
         "REPLICAS_OUT_OF_REACH, librdkafka, 5001, false, false",
         "NO_MAJORITY, apache-kafka-java, 0, true, true",
         "NO_MAJORITY, barnabas-client, 0, false, true",
+        "NO_MAJORITY, librdkafka, 0, false, true",
+        "NO_MAJORITY, confluent-kafka-python, 0, false, true",
         "NO_MAJORITY, kgo, 5001, false, false",
         "NO_MAJORITY, '', 5001, false, false"
     })

@@ -231,7 +231,8 @@ public abstract class TransactionalContract {
             return first.streamCompletion().toCompletableFuture().isDone();
         });
         ClientException fenced = refused(first.streamCompletion());
-        boolean onlyTheLeaderKnew = confirmsAbortsOfFencedProducers() && fenced.getMessage().contains("was refused error=INVALID_PRODUCER_EPOCH");
+        boolean onlyTheLeaderKnew = confirmsAbortsOfFencedProducers()
+                && fenced.getMessage().contains("was refused error=INVALID_PRODUCER_EPOCH");
         assertThat(fenced.advice()).as(fenced.toString()).isEqualTo(onlyTheLeaderKnew ? Advice.RETRY : Advice.GIVE_UP);
         awaitCount("fenced-out", sent.get());
         got(second.drainAndShutdown(system.dispatcher()));

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import barnabas.it.cluster.Cluster;
 import barnabas.testkit.network.Channel;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,18 +17,26 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rule C7 with the clients of the contract: a leader is cut off from the other brokers, but not from its clients. */
 @Tag("system")
 class CutOffLeaderIT {
-    /** Only Java's connections are closed. The clients for Node.js fail in the same way with a close and without. */
-    private static final List<Library> LIBRARIES = List.of(Library.JAVA, Library.LIBRDKAFKA, Library.KAFKA_PYTHON);
-
+    /** The clients for Node.js fail in the same way with a close and without. */
     @Test
     void clientsFindTheNewLeaders(@TempDir Path folder) throws Exception {
+        cutOffALeader(List.of(Library.JAVA, Library.LIBRDKAFKA, Library.KAFKA_PYTHON), 3, folder);
+    }
+
+    /** Only the closed connection helps them. kafka-python does not get that signal, and can stall. */
+    @Test
+    void clientsOfASinglePartitionFindItsNewLeader(@TempDir Path folder) throws Exception {
+        cutOffALeader(List.of(Library.JAVA, Library.LIBRDKAFKA), 1, folder);
+    }
+
+    private static void cutOffALeader(List<Library> libraries, int partitions, Path folder) throws Exception {
         try (Cluster cluster = Cluster.proxied().start();
                 Trial trial = new Trial(cluster, Situation.KILLED_LEADER, false)) {
-            for (Library library : LIBRARIES) {
-                cluster.createTopic(library.label(), 3, Map.of());
+            for (Library library : libraries) {
+                createTopicThatBrokerOneLeads(cluster, library.label(), partitions);
             }
             cluster.electPreferredLeaders();
-            for (Library library : LIBRARIES) {
+            for (Library library : libraries) {
                 trial.start(library, library.label(), folder);
             }
             trial.sendFirstRecords();
@@ -39,5 +50,18 @@ class CutOffLeaderIT {
                     .filteredOn(result -> !result.findings().isEmpty())
                     .isEmpty();
         }
+    }
+
+    /** Broker 1 is the preferred leader of the first partition. */
+    private static void createTopicThatBrokerOneLeads(Cluster cluster, String name, int partitions) throws Exception {
+        Map<Integer, List<Integer>> replicas = new HashMap<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            replicas.put(partition, List.of(partition + 1, (partition + 1) % 3 + 1, (partition + 2) % 3 + 1));
+        }
+        cluster.admin()
+                .createTopics(List.of(new NewTopic(name, replicas)))
+                .all()
+                .get();
+        cluster.awaitInSync(name, Duration.ofMinutes(1));
     }
 }
