@@ -56,7 +56,7 @@ class CutOffLeaderIT {
     private static void createTopicThatBrokerOneLeads(Cluster cluster, String name, int partitions) throws Exception {
         Map<Integer, List<Integer>> replicas = new HashMap<>();
         for (int partition = 0; partition < partitions; partition++) {
-            replicas.put(partition, List.of(partition + 1, (partition + 1) % 3 + 1, (partition + 2) % 3 + 1));
+            replicas.put(partition, OtherClientsContract.replicasFrom(partition));
         }
         cluster.admin()
                 .createTopics(List.of(new NewTopic(name, replicas)))

@@ -185,7 +185,7 @@ abstract class OtherClientsContract {
                         awaitLeader(partition, replicasFrom(partition).get(0)));
     }
 
-    private static List<Integer> replicasFrom(int first) {
+    static List<Integer> replicasFrom(int first) {
         return IntStream.range(first, first + 3)
                 .map(index -> index % 3 + 1)
                 .boxed()

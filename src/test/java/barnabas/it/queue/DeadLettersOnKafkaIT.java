@@ -1,6 +1,5 @@
 package barnabas.it.queue;
 
-import barnabas.it.KafkaTools;
 import barnabas.it.cluster.Cluster;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,7 +13,7 @@ class DeadLettersOnKafkaIT extends DeadLetterContract {
 
     @BeforeAll
     static void startKafka() throws Exception {
-        kafka = ShareBrokers.kafka(KafkaTools.jars());
+        kafka = ShareBrokers.kafka();
     }
 
     @Override

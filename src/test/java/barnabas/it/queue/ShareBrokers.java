@@ -2,8 +2,8 @@ package barnabas.it.queue;
 
 import barnabas.it.BrokerProcess;
 import barnabas.it.Jobs;
+import barnabas.it.KafkaTools;
 import barnabas.it.cluster.Cluster;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -18,8 +18,7 @@ final class ShareBrokers {
                 .with("groups.share.lock-duration-min = 1s");
     }
 
-    /** Starts Apache Kafka from these jars. */
-    static Cluster kafka(Path jars) throws Exception {
+    static Cluster kafka() throws Exception {
         Map<String, String> settings = new HashMap<>(Jobs.KAFKA);
         settings.put("auto.create.topics.enable", "false");
         settings.put("log.cleaner.backoff.ms", "100");
@@ -28,6 +27,6 @@ final class ShareBrokers {
         settings.put("transaction.state.log.replication.factor", "1");
         settings.put("transaction.state.log.min.isr", "1");
         settings.put("group.share.assignment.interval.ms", "0");
-        return Cluster.kafka(jars, settings).start();
+        return Cluster.kafka(KafkaTools.jars(), settings).start();
     }
 }
