@@ -103,7 +103,10 @@ class DebianPackageIT {
             assertThat(packaged.stop()).as(packaged.log()).isZero();
 
             var returned = new ServiceOnMachine(machine, byHand);
-            assertThat(machine.must("/opt/barnabas/bin/barnabas consume orders --from beginning --exit-at-end"))
+            // The script of this release does not yet turn off Java's warning about Akka.
+            assertThat(
+                            machine.must(
+                                    "JAVA_OPTS+=' --sun-misc-unsafe-memory-access=allow' /opt/barnabas/bin/barnabas consume orders --from beginning --exit-at-end"))
                     .isEqualTo("1 loaf\n2 eggs\n");
             assertThat(returned.stop()).as(returned.log()).isZero();
         }

@@ -35,11 +35,28 @@ final class OverlaidMachine implements AutoCloseable {
             exec sleep 1200
             """;
 
+    /** Gives the Java of the tests to dpkg and the path, because the machine's packages can have an older one. */
+    private static final String INSTALL_JAVA = """
+            set -e
+            mkdir -p /tmp/java/DEBIAN
+            cat >/tmp/java/DEBIAN/control <<END
+            Package: java-of-the-tests
+            Version: 1
+            Architecture: all
+            Maintainer: Barnabas
+            Description: stands for the Java that runs the tests
+            Provides: java25-runtime-headless
+            END
+            dpkg-deb --build /tmp/java /tmp/java.deb
+            dpkg --install /tmp/java.deb
+            ln -sf "$0/bin/java" /usr/bin/java
+            """;
+
     private final Path folder;
     private final Process unshared;
     private final long first;
 
-    OverlaidMachine() throws IOException {
+    OverlaidMachine() throws IOException, InterruptedException {
         Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "only root can do this");
         folder = Files.createTempDirectory("barnabas-machine-");
         unshared = new ProcessBuilder(
@@ -59,6 +76,7 @@ final class OverlaidMachine implements AutoCloseable {
         char[] ready = new char[5];
         assertThat(out.read(ready)).as("the machine is set up").isEqualTo(ready.length);
         first = unshared.children().findFirst().orElseThrow().pid();
+        must(INSTALL_JAVA, System.getProperty("java.home"));
     }
 
     /** A command on the machine. Its arguments follow those of bash: {@code $0} is the first one. */
