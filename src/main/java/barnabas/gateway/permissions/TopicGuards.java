@@ -144,8 +144,10 @@ final class TopicGuards {
         }
         // Without a topic, version 0 asks for all of them.
         boolean noneLeft = !all && asked.isEmpty() && request.version() == 0;
-        boolean hasIds =
-                !all && asked.stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID));
+        // The handler finds no topic by its id for older versions, whose responses need a name for each topic.
+        boolean hasIds = !all
+                && request.version() >= NAMELESS_SINCE
+                && asked.stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID));
         return new Admission.Amended<>(response -> {
             response.topics().removeIf(topic -> noneLeft || (all && isHidden(may, topic.name())));
             if (hasIds) {

@@ -18,6 +18,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class TopicGuardsTest {
+    private static final Uuid ID = new Uuid(1, 2);
+
     @SuppressWarnings("unchecked")
     private static final Guard<MetadataRequestData, MetadataResponseData> METADATA =
             (Guard<MetadataRequestData, MetadataResponseData>)
@@ -28,19 +30,32 @@ class TopicGuardsTest {
 
     @Test
     void aTopicThatTheBrokerLearnsOfAfterTheCheckStaysHidden() {
-        Uuid id = new Uuid(1, 2);
-        MetadataRequestTopic byId = new MetadataRequestTopic().setName(null).setTopicId(id);
-        var admission = (Admission.Amended<MetadataResponseData>) METADATA.admit(
-                GuardedRequests.of(Acls.NONE, 12, new MetadataRequestData().setTopics(new ArrayList<>(List.of(byId)))));
-        MetadataResponseData response = new MetadataResponseData();
-        response.topics().add(new MetadataResponseTopic().setName("salaries").setTopicId(id));
+        MetadataResponseTopic found =
+                new MetadataResponseTopic().setName("salaries").setTopicId(ID);
 
-        admission.change().accept(response);
-
-        assertThat(List.copyOf(response.topics()))
+        assertThat(askByIdWithoutPermissions(12, found))
                 .containsExactly(new MetadataResponseTopic()
                         .setName(null)
-                        .setTopicId(id)
+                        .setTopicId(ID)
                         .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
+    }
+
+    @Test
+    void aVersionThatMustNotUseIdsKeepsItsErrorAndItsEmptyName() {
+        MetadataResponseTopic invalid =
+                new MetadataResponseTopic().setName("").setTopicId(ID).setErrorCode(Errors.INVALID_REQUEST.code());
+
+        assertThat(askByIdWithoutPermissions(11, invalid.duplicate())).containsExactly(invalid);
+    }
+
+    /** Returns what the client gets if the handler answers with this topic. */
+    private static List<MetadataResponseTopic> askByIdWithoutPermissions(int version, MetadataResponseTopic answered) {
+        MetadataRequestTopic byId = new MetadataRequestTopic().setName(null).setTopicId(ID);
+        var admission = (Admission.Amended<MetadataResponseData>) METADATA.admit(GuardedRequests.of(
+                Acls.NONE, version, new MetadataRequestData().setTopics(new ArrayList<>(List.of(byId)))));
+        MetadataResponseData response = new MetadataResponseData();
+        response.topics().add(answered);
+        admission.change().accept(response);
+        return List.copyOf(response.topics());
     }
 }
