@@ -43,11 +43,16 @@ public record ApiRequest<Q extends ApiMessage>(
     /** The {@link #software} of {@code barnabas.client}. */
     public static final String STREAMS_CLIENT = "barnabas-client";
 
-    /** The {@link #software} of librdkafka in the programs that are tested. */
+    /** The {@link #software} of librdkafka in the programs that are tested with the signals of rules C7 and C9. */
     static final Set<String> LIBRDKAFKA = Set.of("librdkafka", "confluent-kafka-python");
 
     public boolean isFromJavaClient() {
         return software.equals(JAVA_CLIENTS);
+    }
+
+    /** Unlike {@link #LIBRDKAFKA}, this includes all of Confluent's bindings, because their records depend on it (rule A5). */
+    public boolean isFromLibrdkafka() {
+        return software.equals("librdkafka") || software.startsWith("confluent-kafka-");
     }
 
     /** The authentication of the connection. */

@@ -50,6 +50,7 @@ final class ClientRequests {
     private final Map<Long, List<Waiting>> held = new HashMap<>();
 
     private final PendingMarkers markers = new PendingMarkers();
+    private final FirstSequenceCheck firstSequence = new FirstSequenceCheck();
     /** With acks=all: until the batch is committed, and on enough replicas (rule A4). */
     private final WaitingAcks<Answer> committed = new WaitingAcks<>();
     /** With acks=1: until the batch is safe on the leader's disk. */
@@ -110,7 +111,7 @@ final class ClientRequests {
                     && header.producerId() == producerId
                     && header.producerEpoch() == epoch;
             if (belongs) {
-                refuse(next.request(), error, message);
+                refuseForNow(next.request(), error, message);
             }
             return belongs;
         });
@@ -126,6 +127,10 @@ final class ClientRequests {
 
     PendingMarkers markers() {
         return markers;
+    }
+
+    FirstSequenceCheck firstSequence() {
+        return firstSequence;
     }
 
     /** Puts requests back that could not be proposed, in their order. */
@@ -194,11 +199,11 @@ final class ClientRequests {
         held.values().removeIf(List::isEmpty);
     }
 
-    private static void refuseLate(Collection<Waiting> requests, long nowMs, Errors error, String message) {
+    private void refuseLate(Collection<Waiting> requests, long nowMs, Errors error, String message) {
         requests.removeIf(request -> {
             boolean late = request.deadlineMs() <= nowMs;
             if (late) {
-                refuse(request.request(), error, message);
+                refuseForNow(request.request(), error, message);
             }
             return late;
         });
@@ -208,6 +213,12 @@ final class ClientRequests {
     void refuseWaiting() {
         waiting.forEach(next -> next.request().reply().complete(ProduceResult.NOT_WRITTEN));
         waiting.clear();
+    }
+
+    /** Refuses a request that was not proposed, for a cause that can be gone when its producer's next one comes. */
+    void refuseForNow(Produce request, Errors error, String message) {
+        firstSequence.refusedForAnotherCause(request.header(), request.by());
+        refuse(request, error, message);
     }
 
     /** Refuses a request that was not proposed. */

@@ -10,11 +10,13 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Keeps the second batch of Java's producer from being written before its first, which may still be on its way to the
- * former leader (rule A5). An unknown producer whose sequence is not 0 may be new or forgotten. So shortly after an
- * election, its batches are refused until it sends sequence 0, or repeats the lowest one that was refused.
+ * Keeps a producer's second batch from being written before its first (rule A5). An unknown producer whose sequence is
+ * not 0 may be new or forgotten. So its batches are refused until it sends sequence 0, or repeats the lowest one that
+ * was refused.
  *
- * <p>Other clients are never refused, because some of them lose or reorder records when they repeat a batch.
+ * <p>Java's producer is checked shortly after an election, while its first batch may be on its way to the former leader.
+ * librdkafka is always checked, because it would never repeat a refused first batch once the second has succeeded. Other
+ * clients are never refused, because some of them lose or reorder records when they repeat a batch.
  */
 final class FirstSequenceCheck {
     static final int PRODUCERS_MAX = 256;
@@ -47,14 +49,13 @@ final class FirstSequenceCheck {
      * @param producers the producers in the leader's log
      */
     Check check(BatchHeader header, Sender by, ProducerStates producers, long nowMs) {
-        if (by != Sender.WithoutTransactions.JAVA_PRODUCER
-                || !header.hasProducerId()
-                || producers.knows(header.producerId())) {
+        boolean repeatsInOrder = by == Sender.WithoutTransactions.JAVA_PRODUCER || by.isLibrdkafka();
+        if (!repeatsInOrder || !header.hasProducerId() || producers.knows(header.producerId())) {
             return Accepted.ACCEPTED;
         }
         Producer producer = new Producer(header.producerId(), header.producerEpoch());
         int sequence = header.baseSequence();
-        if (sequence == 0 || !mustWait(producer, sequence, nowMs)) {
+        if (sequence == 0 || !mustWait(producer, by, sequence, nowMs)) {
             lowestRefused.remove(producer);
             return Accepted.ACCEPTED;
         }
@@ -69,13 +70,23 @@ final class FirstSequenceCheck {
                         + sequence + "; send earlier batches first, and then this one again");
     }
 
-    private boolean mustWait(Producer producer, int sequence, long nowMs) {
+    /**
+     * The leader has refused a batch without this check. That batch can be lower than all that the check has seen, so
+     * librdkafka's next repetition proves nothing.
+     */
+    void refusedForAnotherCause(BatchHeader header, Sender by) {
+        if (by.isLibrdkafka()) {
+            lowestRefused.remove(new Producer(header.producerId(), header.producerEpoch()));
+        }
+    }
+
+    private boolean mustWait(Producer producer, Sender by, int sequence, long nowMs) {
         Refusal lowest = lowestRefused.get(producer);
         if (lowest != null) {
             // Also when the time after the election is over, or else the next batch would overtake the refused one.
             return sequence != lowest.sequence() && !lowest.isOutdated(nowMs);
         }
-        if (nowMs >= refusesUntilMs) {
+        if (!by.isLibrdkafka() && nowMs >= refusesUntilMs) {
             return false;
         }
         if (lowestRefused.size() == PRODUCERS_MAX) {

@@ -5,6 +5,7 @@ import barnabas.log.producer.ProducerStates.Accepted;
 import barnabas.log.producer.ProducerStates.Duplicate;
 import barnabas.transaction.EndRequest;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves waiting requests into a proposal, and answers those that must not or need not be appended. The caller passes
@@ -20,7 +21,6 @@ final class RequestSelection {
 
     private final ClientRequests requests;
     private final TransactionJoins joins;
-    private final FirstSequenceCheck firstSequence = new FirstSequenceCheck();
 
     RequestSelection(ClientRequests requests, TransactionJoins joins) {
         this.requests = requests;
@@ -28,13 +28,13 @@ final class RequestSelection {
     }
 
     void elected(long nowMs) {
-        firstSequence.elected(nowMs);
+        requests.firstSequence().elected(nowMs);
     }
 
     /** Forgets permissions and refusals, which hold for one leadership only. */
     void leadershipLost() {
         joins.permissions().clear();
-        firstSequence.clear();
+        requests.firstSequence().clear();
     }
 
     /**
@@ -76,7 +76,7 @@ final class RequestSelection {
         for (Produce next = requests.next(); next != null; next = requests.next()) {
             if (next.acks() == -1 && !tooFew.isEmpty()) {
                 requests.removeNext();
-                ClientRequests.refuse(next, Errors.NOT_ENOUGH_REPLICAS, tooFew);
+                requests.refuseForNow(next, Errors.NOT_ENOUGH_REPLICAS, tooFew);
                 continue;
             }
             if (next.by() instanceof TransactionalSender
@@ -89,9 +89,7 @@ final class RequestSelection {
                 return;
             }
             if (check == Accepted.ACCEPTED && !proposal.contains(next.header().producerId())) {
-                check = next.by() instanceof TransactionalSender by
-                        ? joins.check(next, by, producers)
-                        : firstSequence.check(next.header(), next.by(), producers, nowMs);
+                check = checkBeginning(next, producers, nowMs);
                 if (check == null) {
                     requests.holdNext();
                     continue;
@@ -106,5 +104,21 @@ final class RequestSelection {
                 proposal.add(next);
             }
         }
+    }
+
+    /**
+     * Checks a batch that may be the first of its transaction or producer.
+     *
+     * @return null if the coordinator had to be asked. Then the batch must be held
+     */
+    private ProducerStates.@Nullable Check checkBeginning(Produce request, ProducerStates producers, long nowMs) {
+        if (request.by() instanceof TransactionalSender by) {
+            ProducerStates.Check joined = joins.check(request, by, producers);
+            if (joined != Accepted.ACCEPTED) {
+                return joined;
+            }
+        }
+        // This check comes last, because it would mistake a held batch for a repeated one.
+        return requests.firstSequence().check(request.header(), request.by(), producers, nowMs);
     }
 }

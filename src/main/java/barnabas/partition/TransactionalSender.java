@@ -6,4 +6,5 @@ package barnabas.partition;
  * @param addsPartitions whether a Produce request of this producer adds its partitions to the transaction (KIP-890, part
  *     2). Otherwise the producer must have added them before (rule X3)
  */
-public record TransactionalSender(String transactionalId, boolean addsPartitions) implements Sender {}
+public record TransactionalSender(String transactionalId, boolean addsPartitions, boolean isLibrdkafka)
+        implements Sender {}

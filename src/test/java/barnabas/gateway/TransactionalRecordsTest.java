@@ -157,7 +157,7 @@ class TransactionalRecordsTest {
         try (RawClient client = broker.connect()) {
             for (int version = 3; version <= 13; version++) {
                 assertThat(send(client, version, topic, "copy-1")).isEqualTo(Errors.NONE);
-                assertThat(replica.lastSender()).isEqualTo(new TransactionalSender("copy-1", version >= 12));
+                assertThat(replica.lastSender()).isEqualTo(new TransactionalSender("copy-1", version >= 12, false));
             }
             assertThat(send(client, 9, topic, null)).isEqualTo(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
             replica.refuseWith(Errors.TRANSACTION_ABORTABLE);

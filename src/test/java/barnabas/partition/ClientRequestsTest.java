@@ -82,7 +82,7 @@ class ClientRequestsTest {
                 BatchHeader.read(batch, 0),
                 ALL,
                 1_000,
-                new TransactionalSender("id", true),
+                new TransactionalSender("id", true, false),
                 new CompletableFuture<>());
         requests.add(request, 0);
         return request;

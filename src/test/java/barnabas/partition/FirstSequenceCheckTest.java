@@ -73,6 +73,17 @@ class FirstSequenceCheckTest {
     }
 
     @Test
+    void librdkafkaIsAlsoRefusedLongAfterTheElection() {
+        Sender librdkafka = Sender.WithoutTransactions.LIBRDKAFKA;
+        nowMs += Duration.ofDays(1).toMillis();
+
+        assertThat(firstSequence.check(batch(7, 10), librdkafka, producers, nowMs))
+                .isInstanceOf(Rejected.class);
+        assertThat(firstSequence.check(batch(7, 10), librdkafka, producers, nowMs))
+                .isEqualTo(ACCEPTED);
+    }
+
+    @Test
     void atTheLimitOnlyFurtherProducersGoUnchecked() {
         for (int producerId = 0; producerId < FirstSequenceCheck.PRODUCERS_MAX; producerId++) {
             assertThat(check(producerId, 10)).isInstanceOf(Rejected.class);

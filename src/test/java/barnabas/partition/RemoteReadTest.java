@@ -89,7 +89,11 @@ class RemoteReadTest {
                 open.add(step);
                 ByteBuffer batch =
                         Batches.transactionalAt(step + random.nextInt(TIMES - 120), step, "a" + step, "b" + step);
-                assertThat(result(replica.produce(batch, (short) -1, 60_000, new TransactionalSender("t" + step, true))
+                assertThat(result(replica.produce(
+                                                batch,
+                                                (short) -1,
+                                                60_000,
+                                                new TransactionalSender("t" + step, true, false))
                                         .toCompletableFuture())
                                 .error())
                         .isEqualTo(Errors.NONE);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ReplicatedTransactionsTest extends ThreeReplicas {
     private static final long PRODUCER = 7;
     private static final long TRANSACTION = 70;
-    private static final TransactionalSender SENDER = new TransactionalSender("copy-1", true);
+    private static final TransactionalSender SENDER = new TransactionalSender("copy-1", true, false);
 
     private final AtomicInteger questions = new AtomicInteger();
 

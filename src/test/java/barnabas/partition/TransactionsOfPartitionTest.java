@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A partition with one replica, and a coordinator of transactions that the test plays. */
 class TransactionsOfPartitionTest {
     private static final long PRODUCER = 7;
-    private static final TransactionalSender SENDER = new TransactionalSender("copy-1", true);
+    private static final TransactionalSender SENDER = new TransactionalSender("copy-1", true, false);
 
     /** A question of the leader, and its answer. */
     private record Question(JoinRequest request, CompletableFuture<JoinResult> answer) {
@@ -120,6 +120,20 @@ class TransactionsOfPartitionTest {
         assertThat(result(first).baseOffset()).isEqualTo(1);
         assertThat(result(second).baseOffset()).isEqualTo(3);
         assertThat(result(send(0, 3, "d")).baseOffset()).isEqualTo(4);
+        assertThat(questions).as("further questions").isEmpty();
+    }
+
+    /** Rule A5. */
+    @Test
+    void aForgottenProducerOfLibrdkafkaGoesOnAfterOneRefusal() {
+        TransactionalSender librdkafka = new TransactionalSender("copy-1", false, true);
+        CompletableFuture<ProduceResult> refused = send(Batches.transactional(PRODUCER, 0, 5, "a"), librdkafka);
+        next(questions).agree(70);
+        assertThat(result(refused).error()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+
+        CompletableFuture<ProduceResult> repeated = send(Batches.transactional(PRODUCER, 0, 5, "a"), librdkafka);
+
+        assertThat(result(repeated).error()).isEqualTo(Errors.NONE);
         assertThat(questions).as("further questions").isEmpty();
     }
 

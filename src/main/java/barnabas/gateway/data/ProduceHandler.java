@@ -174,7 +174,11 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     private static Sender sender(ApiRequest<ProduceRequestData> request) {
         String id = request.body().transactionalId();
         if (id != null) {
-            return new TransactionalSender(id, request.version() >= TransactionErrors.ADDS_PARTITIONS_SINCE);
+            boolean addsPartitions = request.version() >= TransactionErrors.ADDS_PARTITIONS_SINCE;
+            return new TransactionalSender(id, addsPartitions, request.isFromLibrdkafka());
+        }
+        if (request.isFromLibrdkafka()) {
+            return Sender.WithoutTransactions.LIBRDKAFKA;
         }
         return request.isFromJavaClient() ? Sender.WithoutTransactions.JAVA_PRODUCER : Sender.WithoutTransactions.OTHER;
     }

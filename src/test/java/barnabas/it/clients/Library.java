@@ -43,7 +43,7 @@ enum Library {
         };
     }
 
-    private static Program python(Path output, String program, List<String> arguments) throws Exception {
+    static Program python(Path output, String program, List<String> arguments) throws Exception {
         String python = Program.install("python").resolve("bin/python").toString();
         return run(
                 output,

@@ -309,7 +309,7 @@ final class Client {
             }
         };
         network.deliver(() -> partition
-                .produce(batch.get(), new TransactionalSender(transactionalId, isV2))
+                .produce(batch.get(), new TransactionalSender(transactionalId, isV2, false))
                 .thenAccept(answer -> network.deliver(() -> {
                     if (!isOver[0]) {
                         isOver[0] = true;
