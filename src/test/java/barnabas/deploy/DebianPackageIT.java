@@ -84,7 +84,7 @@ class DebianPackageIT {
         try (var machine = new OverlaidMachine()) {
             machine.must("""
                     set -e
-                    cp -r "$0" /opt/barnabas
+                    cp -rH "$0" /opt/barnabas
                     useradd --system --user-group --home-dir /var/lib/barnabas --shell /usr/sbin/nologin barnabas
                     install -D -m 0640 -g barnabas /opt/barnabas/conf/node.conf /etc/barnabas/node.conf
                     install -d -o barnabas -g barnabas /var/lib/barnabas
