@@ -27,11 +27,14 @@ final class FirstSequenceCheck {
     /** After this time, the producer has probably given up the batch. */
     static final long REPEAT_WAIT_MS = 60_000;
 
+    /** The default of librdkafka's {@code message.timeout.ms}. A quota can hold up its repetition for that long. */
+    static final long LIBRDKAFKA_REPEAT_WAIT_MS = 300_000;
+
     private record Producer(long id, short epoch) {}
 
-    private record Refusal(int sequence, long atMs) {
+    private record Refusal(int sequence, long untilMs) {
         boolean isOutdated(long nowMs) {
-            return nowMs - atMs >= REPEAT_WAIT_MS;
+            return nowMs >= untilMs;
         }
     }
 
@@ -59,9 +62,10 @@ final class FirstSequenceCheck {
             lowestRefused.remove(producer);
             return Accepted.ACCEPTED;
         }
+        long waitMs = by.isLibrdkafka() ? LIBRDKAFKA_REPEAT_WAIT_MS : REPEAT_WAIT_MS;
         lowestRefused.merge(
                 producer,
-                new Refusal(sequence, nowMs),
+                new Refusal(sequence, nowMs + waitMs),
                 (earlier, next) -> next.sequence() < earlier.sequence() ? next : earlier);
         // The producer tries again after this error, and keeps its epoch.
         return new Rejected(

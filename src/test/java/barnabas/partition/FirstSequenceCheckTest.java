@@ -74,13 +74,20 @@ class FirstSequenceCheckTest {
 
     @Test
     void librdkafkaIsAlsoRefusedLongAfterTheElection() {
-        Sender librdkafka = Sender.WithoutTransactions.LIBRDKAFKA;
         nowMs += Duration.ofDays(1).toMillis();
 
-        assertThat(firstSequence.check(batch(7, 10), librdkafka, producers, nowMs))
-                .isInstanceOf(Rejected.class);
-        assertThat(firstSequence.check(batch(7, 10), librdkafka, producers, nowMs))
-                .isEqualTo(ACCEPTED);
+        assertThat(checkOfLibrdkafka(10)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(10)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void librdkafkaHasItsMessageTimeoutToRepeatABatch() {
+        assertThat(checkOfLibrdkafka(10)).isInstanceOf(Rejected.class);
+        nowMs += Duration.ofMinutes(5).toMillis() - 1;
+        assertThat(checkOfLibrdkafka(20)).isInstanceOf(Rejected.class);
+        nowMs++;
+
+        assertThat(checkOfLibrdkafka(20)).isEqualTo(ACCEPTED);
     }
 
     @Test
@@ -99,6 +106,10 @@ class FirstSequenceCheckTest {
     private Check check(long producerId, int sequence) {
         return firstSequence.check(
                 batch(producerId, sequence), Sender.WithoutTransactions.JAVA_PRODUCER, producers, nowMs);
+    }
+
+    private Check checkOfLibrdkafka(int sequence) {
+        return firstSequence.check(batch(7, sequence), Sender.WithoutTransactions.LIBRDKAFKA, producers, nowMs);
     }
 
     private static BatchHeader batch(long producerId, int sequence) {

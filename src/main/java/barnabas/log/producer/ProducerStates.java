@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * a batch cannot be written after that, {@link #restore} undoes its replay. Followers and recovery replay batches
  * without a check (rule A5).
  *
- * <p>An unknown producer may begin with any sequence, as in Kafka since 2.5 (KIP-360), but a new leader may ask
- * Java's producer to repeat the batch (rule A5). UNKNOWN_PRODUCER_ID and DUPLICATE_SEQUENCE_NUMBER are errors of older
- * brokers.
+ * <p>An unknown producer may begin with any sequence, as in Kafka since 2.5 (KIP-360), but the leader may ask
+ * Java's producer and librdkafka to repeat the batch (rule A5). UNKNOWN_PRODUCER_ID and DUPLICATE_SEQUENCE_NUMBER are
+ * errors of older brokers.
  */
 public final class ProducerStates {
     /** What to do with a batch from a client. */
