@@ -62,6 +62,14 @@ final class RaftEvents {
     void reportChanges(Input input, RaftNode node, Links links, long nowMs) {
         Kind now = node.kind();
         ReplicaId leads = node.leader();
+        if (leaderlessSinceMs != NEVER
+                && now == Kind.FOLLOWER
+                && leads != null
+                && leads.equals(leader)
+                && links.isAlive(leads.broker())) {
+            // A candidate that nobody has voted for keeps its leader, so no event ends its time without one.
+            leaderKnown(leads.broker());
+        }
         if (now == kind && node.term() == term && Objects.equals(leads, leader)) {
             reportVoters(node, now == Kind.LEADER);
             return;

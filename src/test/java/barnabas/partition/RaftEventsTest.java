@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,33 @@ class RaftEventsTest extends ThreeReplicas {
                 .untilAsserted(
                         () -> assertThat(told(first, EventKind.LEADER_RESIGNED).cause())
                                 .isEqualTo("it had no connection to a majority of the voters"));
+    }
+
+    @Test
+    void theDurationOfAFailoverLeavesOutAnEarlierCut() throws InterruptedException {
+        ReplicaHost first = leader();
+        commit(first, "first");
+        ReplicaHost returned = followers(first).get(0);
+        links.cutOff(returned.self().broker());
+        Thread.sleep(1_000); // The follower stands for election in vain, and this time must not count.
+        links.heal();
+        commit(first, "second");
+        awaitHighWatermark(replicas.get(first).snapshot().highWatermark());
+        int earlierEvents = returned.happened.size();
+
+        long cutNanos = System.nanoTime();
+        links.cutOff(first.self().broker());
+        Event failover = await("the follower knows the next leader")
+                .until(
+                        () -> returned.happened.stream()
+                                .skip(earlierEvents)
+                                .filter(event -> event.kind() == EventKind.LEADER_ELECTED
+                                        || event.kind() == EventKind.LEADER_CHANGED)
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+
+        assertThat(failover.tookMs()).isLessThanOrEqualTo(Math.ceilDiv(System.nanoTime() - cutNanos, 1_000_000));
     }
 
     @Test
