@@ -104,6 +104,8 @@ final class MixedWorkload implements AutoCloseable {
     void expectNewReplicas(int perPartition) {
         IntStream.range(0, PARTITIONS)
                 .forEach(partition -> records.history().controlsBesides(partition, 2 * perPartition));
+        IntStream.range(0, SPREAD_PARTITIONS)
+                .forEach(partition -> spread.history().controlsBesides(partition, 2 * perPartition));
     }
 
     /** Reads the plain records from their beginning, and so from the store. The caller closes the reader. */
@@ -123,9 +125,11 @@ final class MixedWorkload implements AutoCloseable {
         queues.finishAndCheck();
         schemas.finishAndCheck();
         mirrored.loseSourceAndCheck();
-        Run.Report report = new Run(cluster, records).report();
-        System.out.println(report.verdict());
-        assertThat(report.clean()).as(report.toString()).isTrue();
+        for (Workload plain : List.of(records, spread)) {
+            Run.Report report = new Run(cluster, plain).report();
+            System.out.println(report.verdict());
+            assertThat(report.clean()).as(report.toString()).isTrue();
+        }
     }
 
     @Override
