@@ -21,7 +21,8 @@ final class Repetitions {
      */
     static final int KEYS_MAX = 1000;
 
-    private static final Pattern NUMBERS = Pattern.compile("[0-9]+");
+    /** The id of a broker is its name. A summary must not count the failures of one broker as those of another. */
+    private static final Pattern NUMBERS = Pattern.compile("(?<!broker-id=|[0-9])[0-9]+");
 
     /** @param address only for failed logins. Somebody who tries passwords must not hide the failures of others */
     private record Key(

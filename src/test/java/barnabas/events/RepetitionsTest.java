@@ -53,6 +53,18 @@ class RepetitionsTest {
         }
     }
 
+    @Test
+    void failedLoginsOfDifferentBrokersAreCountedSeparately() {
+        for (int broker : new int[] {6, 3, 31, 32}) {
+            Event event = FailedLogin.event(
+                    "replication",
+                    InetAddress.getLoopbackAddress(),
+                    "its certificate is not that of broker-id=" + broker);
+            assertThat(repetitions.admit(event)).as(event.cause()).isTrue();
+            assertThat(repetitions.admit(event)).isFalse();
+        }
+    }
+
     private static Event refused(long timeMs, String cause) {
         return Event.of(EventKind.REQUEST_REFUSED, timeMs, cause);
     }
