@@ -3,10 +3,12 @@ package barnabas.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.consensus.Message;
 import barnabas.events.Event;
 import barnabas.events.EventKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -51,8 +53,15 @@ class RaftEventsTest extends ThreeReplicas {
         ReplicaHost first = leader();
         commit(first, "first");
         ReplicaHost returned = followers(first).get(0);
+        AtomicBoolean isCandidate = new AtomicBoolean();
+        links.whenSent(message -> {
+            if (message instanceof Message.VoteRequest && message.from().equals(returned.self())) {
+                isCandidate.set(true);
+            }
+        });
         links.cutOff(returned.self().broker());
-        Thread.sleep(1_000); // The follower stands for election in vain, and this time must not count.
+        await("the follower asks for votes").untilTrue(isCandidate);
+        Thread.sleep(1_000); // This time must not count.
         links.heal();
         commit(first, "second");
         awaitHighWatermark(replicas.get(first).snapshot().highWatermark());

@@ -36,10 +36,7 @@ record LoadedBroker(BrokerProcess process, int partitions) implements AutoClosea
 
     /** The value of a metric without labels. */
     double metric(String name) throws IOException, InterruptedException {
-        return process.get("/metrics")
-                .lines()
-                .filter(line -> line.startsWith(name + " "))
-                .map(line -> Double.parseDouble(line.substring(name.length())))
+        return process.metrics(name + " ")
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("the broker has no metric " + name));
     }

@@ -105,10 +105,6 @@ class RefusedFirstBatchIT {
     /** A counter is missing until its first event. */
     private static long metric(BrokerProcess broker, String name, String topic)
             throws IOException, InterruptedException {
-        return broker.get("/metrics")
-                .lines()
-                .filter(line -> line.startsWith(name + "{") && line.contains("topic=\"" + topic + "\""))
-                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-                .sum();
+        return (long) broker.metrics(name + "{", "topic=\"" + topic + "\"").sum();
     }
 }

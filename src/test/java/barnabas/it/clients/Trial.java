@@ -32,6 +32,13 @@ final class Trial implements AutoCloseable {
     /** For the cases that fail on Apache Kafka, after all others have ended. Some of them never end. */
     private static final Duration FURTHER_PATIENCE = Duration.ofSeconds(3);
 
+    /**
+     * kafkajs does not look for a new coordinator. It tries the dead one six times, each time after its other fetches
+     * have ended, and restarts after a random pause. Its new member then waits until the old member's session of 30 s
+     * is over.
+     */
+    private static final Duration KAFKAJS_RESTART_PATIENCE = Duration.ofSeconds(50);
+
     /** @param role the name of a producer, or {@link #CONSUMER} */
     record Result(ContractClient client, String role, Set<Finding> findings) {}
 
@@ -114,9 +121,21 @@ final class Trial implements AutoCloseable {
         }
         Predicate<ContractClient> hasReadAll = client -> client.reported("read").containsAll(stored.get(client));
         waitFor(List.of(CONSUMER), (client, consumer) -> hasReadAll.test(client));
-        clients.forEach(client -> results.add(
-                new Result(client, CONSUMER, hasReadAll.test(client) ? Set.of() : Set.of(Finding.STALLED))));
+        List<ContractClient> late = clients.stream().filter(hasReadAll.negate()).toList();
+        for (ContractClient client : clients) {
+            boolean stalls = late.contains(client) && !catchesUpAfterRestart(client, hasReadAll);
+            results.add(new Result(client, CONSUMER, stalls ? Set.of(Finding.STALLED) : Set.of()));
+        }
         return results;
+    }
+
+    private boolean catchesUpAfterRestart(ContractClient client, Predicate<ContractClient> hasReadAll)
+            throws InterruptedException {
+        if (client.library() != Library.KAFKAJS || !situation.losesBroker()) {
+            return false;
+        }
+        waitUntil(KAFKAJS_RESTART_PATIENCE, () -> hasReadAll.test(client));
+        return hasReadAll.test(client);
     }
 
     private void waitFor(List<String> roles, BiPredicate<ContractClient, String> isDone) throws InterruptedException {

@@ -54,12 +54,8 @@ public record FlushLogView(BrokerProcess broker, int brokerId) {
     }
 
     private long counter(String start) throws IOException, InterruptedException {
-        String line = broker.get("/metrics")
-                .lines()
-                .filter(each -> each.startsWith(start))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("there is no metric " + start));
-        return (long) Double.parseDouble(line.substring(line.lastIndexOf(' ')));
+        return (long)
+                broker.metrics(start).findFirst().orElseThrow(() -> new AssertionError("there is no metric " + start));
     }
 
     /** Waits until all partitions of a busy topic have joined the flush log (rule B4), and for further frames. */
