@@ -99,8 +99,9 @@ final class TransactionWorkload implements AutoCloseable {
         }
         List<TopicPartition> all = allPartitions();
         writers.add(new TransactionalWriter("impatient", cluster.clients(), false, history, all, load, seed + 1));
-        // One random writer alone would leave the copier without input, which looks like a stall.
-        steady = new SteadyWriter(cluster.clients(), history, partitions(load == Load.FULL ? OUT : IN), load);
+        // The random writers alone would leave a copier without input for seconds, which looks like a stall.
+        List<TopicPartition> written = partitions(load == Load.FULL ? List.of(IN, OUT) : List.of(IN));
+        steady = new SteadyWriter(cluster.clients(), history, written, load);
         writers.add(steady);
         addCopier(groupProtocol);
         if (load == Load.FULL) {
@@ -144,13 +145,17 @@ final class TransactionWorkload implements AutoCloseable {
     }
 
     private List<TopicPartition> allPartitions() {
-        return topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
+        return partitions(topics);
     }
 
     private void read(String name, String topic, Map<String, Object> settings) {
         Reader reader =
                 new Reader(name, cluster.clients(), settings, history.readsOf(topic), topic, PARTITIONS, none -> false);
         readers.put(reader, topic);
+    }
+
+    private static List<TopicPartition> partitions(List<String> topics) {
+        return topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
     }
 
     private static List<TopicPartition> partitions(String topic) {
