@@ -98,6 +98,8 @@ final class LogRecovery {
         }
         if (endOffset < start.endOffset()) {
             beginAtStart();
+        } else {
+            recordVotersAtStart();
         }
         Segment active = segments.getLast();
         LogView.Active reach = new LogView.Active(
@@ -125,9 +127,8 @@ final class LogRecovery {
                 endOffset,
                 start.endOffset());
         start = new Position(Math.max(start.epoch(), lastEpoch()), start.endOffset());
-        StartFile.write(
-                directory,
-                new LogOrigin(start, votersAtStart(), Math.max(recordedLogStart, startFile.explicitLogStart())));
+        LogOrigin found = originByBatches();
+        StartFile.write(directory, new LogOrigin(start, found.voters(), found.explicitLogStart()));
         // Delete the last segment first, so that an interruption leaves no gap between segments.
         for (int i = segments.size() - 1; i >= 0; i--) {
             segments.remove(i).delete();
@@ -139,27 +140,44 @@ final class LogRecovery {
     }
 
     /**
-     * Rule L3. If {@code state.log} has a higher start than {@code log-start}, a newer membership may lie between the
-     * two.
+     * Rule L3: a new start reaches {@code state.log} BEFORE {@code log-start}, and a broker can stop between the two.
+     * Nobody reads batches below the start, so a change of the voters between the two starts would be forgotten.
      */
-    private List<Vote> votersAtStart() throws IOException {
-        List<Vote> voters = startFile.voters();
-        if (startFile.position().endOffset() == start.endOffset()) {
-            return voters;
+    private void recordVotersAtStart() throws IOException {
+        LogOrigin found = originByBatches();
+        if (!found.voters().equals(startFile.voters())) {
+            files.runWithReserve(() -> StartFile.write(directory, found));
         }
-        for (Segment segment : segments) {
+    }
+
+    /** Continues the origin in {@code log-start} with the batches that lie between that origin and the log's start. */
+    private LogOrigin originByBatches() throws IOException {
+        long from = startFile.position().endOffset();
+        int epoch = startFile.position().epoch();
+        List<Vote> voters = startFile.voters();
+        for (int i = 0; i < segments.size() && from < start.endOffset(); i++) {
+            Segment segment = segments.get(i);
             BatchCursor batches = segment.cursor(0, segment.size());
-            while (batches.next()) {
-                if (batches.header().isControl()
-                        && batches.header().baseOffset() >= startFile.position().endOffset()
-                        && ControlBatches.kind(batches.batch()) == ControlBatches.Kind.VOTERS) {
+            while (batches.next() && batches.header().baseOffset() < start.endOffset()) {
+                epoch = Math.max(epoch, batches.header().leaderEpoch());
+                if (batches.header().baseOffset() >= from && namesVoters(batches)) {
                     voters = ControlBatches.readVoters(batches.batch()).stream()
                             .map(voter -> new Vote(new BrokerId(voter.brokerId()), voter.directoryId()))
                             .toList();
                 }
             }
         }
-        return voters;
+        return new LogOrigin(
+                new Position(epoch, start.endOffset()),
+                voters,
+                Math.max(recordedLogStart, startFile.explicitLogStart()));
+    }
+
+    /** Deleting is the way out of damaged segments, so a damaged batch below the start must not keep the log closed. */
+    private static boolean namesVoters(BatchCursor batches) throws IOException {
+        return batches.header().isRaftControl()
+                && batches.hasValidCrc()
+                && ControlBatches.kind(batches.batch()) == ControlBatches.Kind.VOTERS;
     }
 
     private void loadSegments() throws IOException {

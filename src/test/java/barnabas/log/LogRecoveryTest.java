@@ -22,6 +22,8 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rule L8: recovery repairs what a crash can leave behind. Anything else is damage. */
 class LogRecoveryTest {
@@ -219,20 +221,46 @@ class LogRecoveryTest {
         }
     }
 
-    @Test
-    void votersThatAreNotRecordedWithTheLogStartAreFoundBelowIt() throws IOException {
+    /** The voter of the batch at this offset of {@link #logWithTwoChangesOfVoters}. */
+    private static ReplicaRecord.Vote voterAt(int offset) {
+        return new ReplicaRecord.Vote(new BrokerId(offset), new Uuid(offset, offset));
+    }
+
+    /** Has records at the offsets 0, 2 and 4, and changes of the voters at 1 and 3. Each batch has its offset as epoch. */
+    private Path logWithTwoChangesOfVoters() throws IOException {
         Path other = folder.resolve("two");
-        Uuid disk = Uuid.randomUuid();
         try (PartitionLog log = PartitionLog.open(other, OPTIONS, LogStart.NEW, files, InstantSource.system())) {
-            log.append(Batches.one(0, 3, 1, 40), 0);
-            log.append(
-                    new ByteBuffer[] {ControlBatches.voters(1, 4, 1_000, List.of(new ControlBatches.Voter(2, disk)))},
-                    1);
+            for (int offset = 0; offset < 5; offset++) {
+                if (offset % 2 == 0) {
+                    log.append(Batches.one(offset, offset, 1, 40), offset);
+                } else {
+                    var voter = new ControlBatches.Voter(offset, voterAt(offset).directoryId());
+                    log.append(new ByteBuffer[] {ControlBatches.voters(offset, offset, 1_000, List.of(voter))}, offset);
+                }
+            }
         }
-        try (PartitionLog log = PartitionLog.open(other, OPTIONS, new LogStart(15, 2), files, InstantSource.system())) {
-            assertThat(log.origin())
-                    .isEqualTo(
-                            new LogOrigin(new Position(4, 15), List.of(new ReplicaRecord.Vote(new BrokerId(2), disk))));
+        return other;
+    }
+
+    @ParameterizedTest(name = "with the start {0}, the voters are those of offset {1}")
+    @CsvSource({"2, 1, 1", "3, 1, 2", "4, 3, 3", "5, 3, 4", "15, 3, 4"})
+    void votersThatAreNotRecordedWithTheLogStartAreFoundBelowIt(long start, int votersOffset, int epoch)
+            throws IOException {
+        Path other = logWithTwoChangesOfVoters();
+        LogOrigin expected = new LogOrigin(new Position(epoch, start), List.of(voterAt(votersOffset)));
+
+        try (PartitionLog log =
+                PartitionLog.open(other, OPTIONS, new LogStart(start, 5), files, InstantSource.system())) {
+            assertThat(log.origin()).isEqualTo(expected);
+        }
+        assertThat(StartFile.read(other)).isEqualTo(expected);
+    }
+
+    @Test
+    void aChangeOfTheVotersAtTheLogStartIsNotPartOfTheOrigin() throws IOException {
+        try (PartitionLog log = PartitionLog.open(
+                logWithTwoChangesOfVoters(), OPTIONS, new LogStart(1, 5), files, InstantSource.system())) {
+            assertThat(log.origin()).isEqualTo(new LogOrigin(new Position(0, 1), List.of()));
         }
     }
 

@@ -1,6 +1,7 @@
 package barnabas.partition;
 
 import static barnabas.partition.ReplicaHost.produce;
+import static barnabas.partition.ReplicaHost.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +11,7 @@ import barnabas.config.TopicSettings.Flush;
 import barnabas.consensus.Membership;
 import barnabas.it.LiveFiles;
 import barnabas.model.BrokerId;
+import barnabas.model.Starts;
 import barnabas.records.BatchHeader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -287,6 +289,32 @@ class MovingReplicasTest {
                         .damaged());
         write(5);
         assertEqual(1, 2, 3);
+    }
+
+    /** Rule L3. A broker can stop when {@code state.log} has a new log start, and {@code log-start} has the old one. */
+    @Test
+    void aReplicaThatStoppedWhileItDeletedTheChangeOfVotersKnowsThatItVotes() {
+        write(5);
+        ReplicaHost added = host(4);
+        start(added);
+        target(1, 2, 4);
+        awaitVoters(1, 2, 4);
+        leave(host(3));
+        replicas.remove(host(3));
+        write(1);
+        assertEqual(1, 2, 4);
+        long end = replicas.remove(added).snapshot().highWatermark();
+
+        added.stop(actors.remove(added));
+        result(added.storage.update(state -> state.withStarts(Starts.at(end))).toCompletableFuture());
+        start(added);
+
+        assertThat(replicas.get(added).snapshot().logStartOffset()).isEqualTo(end);
+        await("the added replica takes over").atMost(PATIENCE).until(() -> {
+            result(replicas.get(leader()).transfer(added.self().broker()).toCompletableFuture());
+            return replicas.get(added).snapshot().leading();
+        });
+        awaitVoters(1, 2, 4);
     }
 
     @Test
