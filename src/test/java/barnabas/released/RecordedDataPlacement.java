@@ -31,7 +31,7 @@ record RecordedDataPlacement(BrokerProcess broker) {
 
     private long recordsOfARelease(Admin admin) throws Exception {
         long before = metadataEnd(admin);
-        assertThat(new Routes(broker.management()).fault("200 POST /api/balance/release {\"topic\":\"" + TOPIC + "\"}"))
+        assertThat(new Routes(broker).fault("200 POST /api/balance/release {\"topic\":\"" + TOPIC + "\"}"))
                 .isNull();
         return metadataEnd(admin) - before;
     }

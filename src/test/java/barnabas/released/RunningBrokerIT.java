@@ -25,7 +25,13 @@ class RunningBrokerIT {
     private static final String GROUP = "kitchen";
 
     @RegisterExtension
-    static final BrokerProcess BROKER = BrokerProcess.create();
+    static final BrokerProcess BROKER = brokerWithSchemaRegistry();
+
+    private static BrokerProcess brokerWithSchemaRegistry() {
+        BrokerProcess broker = BrokerProcess.create();
+        broker.enableSchemaRegistry();
+        return broker;
+    }
 
     /** Gives the broker something to report. */
     @BeforeAll
@@ -44,8 +50,16 @@ class RunningBrokerIT {
     }
 
     @Test
-    void everyReleasedRouteIsServed() {
-        Released.requireEach("routes.txt", Released.newest("routes.txt"), new Routes(BROKER.management())::fault);
+    void everyReleasedAndNewRouteIsServed() throws Exception {
+        try (BrokerProcess source = BrokerProcess.create().start()) {
+            // The routes create a mirror with the name of this file.
+            Path sources = Files.createDirectories(BROKER.folder().resolve("mirrors"));
+            Files.writeString(sources.resolve("old.properties"), "bootstrap.servers=" + source.bootstrap());
+            Routes routes = new Routes(BROKER);
+            Released.requireEach("routes.txt", Released.newest("routes.txt"), routes::fault);
+            assertThat(Files.readAllLines(Released.FOLDER.resolve("new-routes.txt")))
+                    .allSatisfy(line -> assertThat(routes.fault(line)).isNull());
+        }
     }
 
     @Test
