@@ -1,12 +1,9 @@
 package barnabas.log;
 
 import barnabas.log.SparseIndex.Hint;
-import barnabas.log.directory.ReplicaRecord.Vote;
 import barnabas.log.file.LogFolder;
-import barnabas.model.BrokerId;
 import barnabas.model.Position;
 import barnabas.records.BatchHeader;
-import barnabas.records.ControlBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -23,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * Opens a log's folder, and repairs what a crash has left (rule L8). It trusts everything below the flushed offset and
  * does not read it, so the cost depends on the unflushed tail. In the tail it compares the CRC of each batch. The first
  * mismatch is where a crash tore the log, provided that it lies above the flushed offset and no valid batch follows.
- * The tail is cut off there. Anything else is damage.
+ * The tail is cut off there. Anything else is damage. If a move of the log's start was interrupted, the headers of the
+ * batches that it has deleted are read too.
  */
 final class LogRecovery {
     /** The result of the recovery. */
@@ -117,7 +115,7 @@ final class LogRecovery {
 
     /**
      * The log's start is flushed as soon as it moves, but the batches below it need not be. A power failure can take
-     * all batches up to the start. Nothing is lost then: those batches had been deleted, and the remaining ones lie
+     * all batches up to the start. No record is lost then: those batches had been deleted, and the remaining ones lie
      * below the start too.
      */
     private void beginAtStart() throws IOException {
@@ -150,34 +148,12 @@ final class LogRecovery {
         }
     }
 
-    /** Continues the origin in {@code log-start} with the batches that lie between that origin and the log's start. */
     private LogOrigin originByBatches() throws IOException {
-        long from = startFile.position().endOffset();
-        int epoch = startFile.position().epoch();
-        List<Vote> voters = startFile.voters();
-        for (int i = 0; i < segments.size() && from < start.endOffset(); i++) {
-            Segment segment = segments.get(i);
-            BatchCursor batches = segment.cursor(0, segment.size());
-            while (batches.next() && batches.header().baseOffset() < start.endOffset()) {
-                epoch = Math.max(epoch, batches.header().leaderEpoch());
-                if (batches.header().baseOffset() >= from && namesVoters(batches)) {
-                    voters = ControlBatches.readVoters(batches.batch()).stream()
-                            .map(voter -> new Vote(new BrokerId(voter.brokerId()), voter.directoryId()))
-                            .toList();
-                }
-            }
+        OriginSearch search = new OriginSearch(startFile, start.endOffset());
+        for (Segment segment : segments) {
+            search.read(segment);
         }
-        return new LogOrigin(
-                new Position(epoch, start.endOffset()),
-                voters,
-                Math.max(recordedLogStart, startFile.explicitLogStart()));
-    }
-
-    /** Deleting is the way out of damaged segments, so a damaged batch below the start must not keep the log closed. */
-    private static boolean namesVoters(BatchCursor batches) throws IOException {
-        return batches.header().isRaftControl()
-                && batches.hasValidCrc()
-                && ControlBatches.kind(batches.batch()) == ControlBatches.Kind.VOTERS;
+        return search.origin(recordedLogStart);
     }
 
     private void loadSegments() throws IOException {

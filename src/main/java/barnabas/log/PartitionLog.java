@@ -70,9 +70,9 @@ public final class PartitionLog implements AutoCloseable {
 
     /**
      * Opens a log. If the folder is empty or missing, the log begins at {@code recorded.startOffset()}. Only what lies
-     * above {@code recorded.flushedOffset()} is read. A tail that a crash has torn is cut off, and the rest is flushed
-     * (rules L5, L8). If the log has failed before, everything above its flushed offset is written again first (rule
-     * L7).
+     * above {@code recorded.flushedOffset()} is read, unless a move of the start was interrupted. A tail that a crash
+     * has torn is cut off, and the rest is flushed (rules L5, L8). If the log has failed before, everything above its
+     * flushed offset is written again first (rule L7).
      *
      * @param files shared by all logs of the broker
      * @param flushLog that of the data directory. Its entries are written back first (rule B6)

@@ -7,7 +7,9 @@ import barnabas.log.directory.ReplicaRecord;
 import barnabas.log.file.LogFolder;
 import barnabas.model.BrokerId;
 import barnabas.model.Position;
+import barnabas.model.Starts;
 import barnabas.records.BatchFields;
+import barnabas.records.BatchHeader;
 import barnabas.records.ControlBatches;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
@@ -24,10 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule L8: recovery repairs what a crash can leave behind. Anything else is damage. */
 class LogRecoveryTest {
     private static final LogOptions OPTIONS = LogOptions.DEFAULT.withIndexIntervalBytes(100);
+    private static final int ONE_SEGMENT = 1 << 20;
+    private static final int SEGMENT_FOR_EACH_BATCH = 1;
 
     @TempDir
     Path folder;
@@ -227,9 +232,10 @@ class LogRecoveryTest {
     }
 
     /** Has records at the offsets 0, 2 and 4, and changes of the voters at 1 and 3. Each batch has its offset as epoch. */
-    private Path logWithTwoChangesOfVoters() throws IOException {
+    private Path logWithTwoChangesOfVoters(int segmentBytes) throws IOException {
         Path other = folder.resolve("two");
-        try (PartitionLog log = PartitionLog.open(other, OPTIONS, LogStart.NEW, files, InstantSource.system())) {
+        LogOptions options = OPTIONS.withSegmentBytes(segmentBytes);
+        try (PartitionLog log = PartitionLog.open(other, options, LogStart.NEW, files, InstantSource.system())) {
             for (int offset = 0; offset < 5; offset++) {
                 if (offset % 2 == 0) {
                     log.append(Batches.one(offset, offset, 1, 40), offset);
@@ -246,7 +252,7 @@ class LogRecoveryTest {
     @CsvSource({"2, 1, 1", "3, 1, 2", "4, 3, 3", "5, 3, 4", "15, 3, 4"})
     void votersThatAreNotRecordedWithTheLogStartAreFoundBelowIt(long start, int votersOffset, int epoch)
             throws IOException {
-        Path other = logWithTwoChangesOfVoters();
+        Path other = logWithTwoChangesOfVoters(ONE_SEGMENT);
         LogOrigin expected = new LogOrigin(new Position(epoch, start), List.of(voterAt(votersOffset)));
 
         try (PartitionLog log =
@@ -259,8 +265,33 @@ class LogRecoveryTest {
     @Test
     void aChangeOfTheVotersAtTheLogStartIsNotPartOfTheOrigin() throws IOException {
         try (PartitionLog log = PartitionLog.open(
-                logWithTwoChangesOfVoters(), OPTIONS, new LogStart(1, 5), files, InstantSource.system())) {
+                logWithTwoChangesOfVoters(ONE_SEGMENT), OPTIONS, new LogStart(1, 5), files, InstantSource.system())) {
             assertThat(log.origin()).isEqualTo(new LogOrigin(new Position(0, 1), List.of()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ONE_SEGMENT, SEGMENT_FOR_EACH_BATCH})
+    void newerVotersReplaceTheRecordedOnesAndTheExplicitLogStartStays(int segmentBytes) throws IOException {
+        Path other = logWithTwoChangesOfVoters(segmentBytes);
+        StartFile.write(other, new LogOrigin(new Position(1, 2), List.of(voterAt(1)), 1));
+
+        try (PartitionLog log =
+                PartitionLog.open(other, OPTIONS, new LogStart(new Starts(4, 1), 5), files, InstantSource.system())) {
+            assertThat(log.origin()).isEqualTo(new LogOrigin(new Position(3, 4), List.of(voterAt(3)), 1));
+        }
+    }
+
+    @Test
+    void aDamagedBatchBelowTheStartNeitherClosesTheLogNorHidesLaterVoters() throws IOException {
+        Path other = logWithTwoChangesOfVoters(SEGMENT_FOR_EACH_BATCH);
+        Path withFirstChange = other.resolve(Segment.fileName(1, Segment.LOG));
+        byte[] damaged = Files.readAllBytes(withFirstChange);
+        Arrays.fill(damaged, BatchHeader.SIZE, damaged.length, (byte) -1);
+        Files.write(withFirstChange, damaged);
+
+        try (PartitionLog log = PartitionLog.open(other, OPTIONS, new LogStart(4, 5), files, InstantSource.system())) {
+            assertThat(log.origin().voters()).containsExactly(voterAt(3));
         }
     }
 
