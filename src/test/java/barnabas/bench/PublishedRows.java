@@ -66,7 +66,7 @@ final class PublishedRows {
                                         "The client, which Java is still compiling, competes with the broker for the processors."),
                         line("defaults-replicated", "default settings, three brokers, 100 partitions", THROUGHPUT, P99)
                                 .limitedBy(
-                                        "The three brokers share one disk, which writes and flushes each byte six times.")
+                                        "The three brokers and the clients keep both processors busy, and each broker writes each byte twice.")
                                 .inReadme()));
     }
 
@@ -89,7 +89,7 @@ final class PublishedRows {
                                         THROUGHPUT,
                                         CPU_PER_GB)
                                 .limitedBy(
-                                        "The consumer limits both. Each broker uses a third of a processor at most."),
+                                        "The consumer limits both: each broker uses less than half a processor, most of it for copying to the socket."),
                         line("replicated", "three brokers, `acks=all`, into the page cache", THROUGHPUT, CPU_PER_GB)
                                 .inReadme(),
                         line("replicated-flushed", "three brokers, `acks=all`, onto the disk", THROUGHPUT, CPU_PER_GB)

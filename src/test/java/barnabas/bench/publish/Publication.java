@@ -71,7 +71,8 @@ public final class Publication {
 
                 All rows are from commit `%s`, measured on %s.
                 Brokers and clients share one machine: %s.
-                So trust the ratios more than the figures, and measure your own load before you decide.
+                The speed of such a machine can change twofold between rows, and even between turns. So trust the ratios and
+                their intervals more than the figures, and measure your own load before you decide.
 
                 %s
                 A ratio is Barnabas's figure divided by Apache Kafka's in the same pair of turns, with its 95 %% interval. It
