@@ -44,6 +44,7 @@ class SettingsTest {
             "barnabas.kafka.mechanisms", "barnabas.kafka.protocol = SASL_PLAINTEXT",
             "barnabas.kafka.tls.", "barnabas.kafka { protocol = SSL, tls { certificate = file, ca = file } }",
             "barnabas.management.tls.", "barnabas.management.tls { certificate = file, key = file }",
+            "barnabas.schemas.insecure", "barnabas.schemas.enabled = true",
             "barnabas.security.exposed", "barnabas.kafka { host = 0.0.0.0, advertised-host = broker-1 }",
             "barnabas.security.oauth.", """
                     barnabas.kafka { protocol = SASL_PLAINTEXT, insecure = true, mechanisms = [OAUTHBEARER] }
