@@ -120,7 +120,8 @@ class ControllerTest {
     @Test
     void aTopicWithTooMuchMetadataIsRefusedAndTheNextOneIsCreated() {
         ControllerApi controller = startRegistered();
-        int brokers = 20;
+        // Five replicas exceed the limit. Placing many more would take the controller seconds.
+        int brokers = 5;
         // Large ids take more bytes.
         for (int id = 1_000_000; id < 1_000_000 + brokers; id++) {
             BrokerImage broker = new BrokerImage(new BrokerId(id), 1, new Uuid(0, id), "broker-" + id, 9092, null);
