@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>barnabas</groupId>
   <artifactId>barnabas</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <name>Barnabas</name>
   <description>A distributed, replicated commit log that speaks the Kafka protocol, built as an Akka cluster</description>
   <licenses>
@@ -18,7 +18,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The time of all files in jars and packages, so that two builds of one commit are identical. It changes with
          each release: Java compares it to find out whether its class archive still matches the jars. -->
-    <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <scala.binary>2.13</scala.binary>
     <!-- Later versions of Akka and its modules are not yet under the Apache license. -->
