@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>barnabas</groupId>
   <artifactId>barnabas</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0-SNAPSHOT</version>
   <name>Barnabas</name>
   <description>A distributed, replicated commit log that speaks the Kafka protocol, built as an Akka cluster</description>
   <licenses>

@@ -12,4 +12,4 @@ resources:
 images:
   - name: barnabas
     newName: registry.example.org/barnabas
-    newTag: 0.3.0
+    newTag: 0.4.0-SNAPSHOT

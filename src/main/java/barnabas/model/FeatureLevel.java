@@ -66,8 +66,11 @@ public final class FeatureLevel {
     /** From this level on, there are mirrors (rule Y1). */
     public static final int MIRRORS = 5;
 
+    /** From this level on, new ACLs can name ranges of addresses, which older brokers would ignore. */
+    public static final int HOST_RANGES = 6;
+
     /** The highest level that this version supports. */
-    public static final int NEWEST = 5;
+    public static final int NEWEST = 6;
 
     private FeatureLevel() {}
 

@@ -1,5 +1,6 @@
 package barnabas.balance;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -26,7 +27,7 @@ class UsageHistoryTest {
     private static final long MINUTE_MS = 60_000;
 
     private final UsageHistory history = new UsageHistory();
-    private MetadataImage image = MetadataImage.EMPTY.replay(new MetadataRecord.TopicCreated(
+    private MetadataImage image = Clusters.EMPTY.replay(new MetadataRecord.TopicCreated(
             ORDERS.topicId(), "orders", List.of(new PartitionImage(0, List.of(ONE, TWO))), Map.of()));
     private long nowMs;
     private BrokerId leader = ONE;

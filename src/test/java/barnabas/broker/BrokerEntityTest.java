@@ -1,5 +1,6 @@
 package barnabas.broker;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -65,7 +66,7 @@ class BrokerEntityTest {
 
     private final ActorTestKit kit = ActorTestKit.create();
     private final ReplicaDirectory directory = new ReplicaDirectory();
-    private final MetadataCache cache = new MetadataCache();
+    private final MetadataCache cache = Clusters.newCache();
     private final TestProbe<String> started = kit.createTestProbe();
     private final TestProbe<Removed> removed = kit.createTestProbe();
     private final TestProbe<TopicIdPartition> moved = kit.createTestProbe();
@@ -220,7 +221,6 @@ class BrokerEntityTest {
     /** Rule W4: the leader then no longer keeps the old replica while a staying one is dead. */
     @Test
     void aMovingReplicaLearnsOfADrainThatBeginsLater() {
-        commit(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING));
         register(ONE, INCARNATION);
         register(TWO, 1);
         commit(CREATED);
@@ -288,7 +288,7 @@ class BrokerEntityTest {
         started.expectMessage(FIRST.entityId(ONE));
         start();
         assertThat(receivedSettings(replica)).isPositive();
-        assertThat(cache.image()).isNotEqualTo(MetadataImage.EMPTY);
+        assertThat(cache.image()).isNotEqualTo(Clusters.EMPTY);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package barnabas.broker;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,7 +34,7 @@ class BrokerServiceTest {
     private final BrokerService<Ask> service = new BrokerService<>(
             new ClusterView(
                     ONE,
-                    new MetadataCache(),
+                    Clusters.newCache(),
                     leaders,
                     broker -> OptionalInt.of(levels.get(broker)),
                     (broker, name) -> responders.get(broker),

@@ -1,5 +1,6 @@
 package barnabas.broker;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.metadata.MetadataImage;
@@ -30,7 +31,7 @@ class ClusterLeadersTest {
 
     private final SaidLinks links = new SaidLinks();
     private final ClusterLeaders leaders = new ClusterLeaders(links);
-    private final MetadataImage image = registered(registered(registered(MetadataImage.EMPTY, ONE), TWO), THREE);
+    private final MetadataImage image = registered(registered(registered(Clusters.EMPTY, ONE), TWO), THREE);
 
     @Test
     void theLeaderIsTheBrokerThatAnnouncesItOnItsLink() {

@@ -1,5 +1,6 @@
 package barnabas.broker;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.consensus.Membership;
@@ -23,7 +24,7 @@ class InitialVotersTest {
     private static final ReplicaId OF_ONE = new ReplicaId(ONE, new UUID(0, 1));
     private static final ReplicaId OF_TWO = new ReplicaId(TWO, new UUID(0, 2));
 
-    private final MetadataImage brokers = registered(registered(MetadataImage.EMPTY, ONE, 1), TWO, 2);
+    private final MetadataImage brokers = registered(registered(Clusters.EMPTY, ONE, 1), TWO, 2);
 
     @Test
     void theReplicasOfANewTopicFoundTheGroupInTheirOrder() {

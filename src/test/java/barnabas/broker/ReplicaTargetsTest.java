@@ -1,5 +1,6 @@
 package barnabas.broker;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.consensus.Membership;
@@ -20,7 +21,7 @@ class ReplicaTargetsTest {
     private static final Uuid ORDERS = new Uuid(7, 7);
     private static final PartitionId PARTITION = new PartitionId("orders", 0, ORDERS);
 
-    private MetadataImage image = MetadataImage.EMPTY;
+    private MetadataImage image = Clusters.EMPTY;
 
     private void register(int broker, int disk) {
         image = image.replay(new MetadataRecord.BrokerRegistered(

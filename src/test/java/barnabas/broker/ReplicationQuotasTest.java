@@ -1,5 +1,6 @@
 package barnabas.broker;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.metadata.MetadataImage;
@@ -30,8 +31,8 @@ class ReplicationQuotasTest {
     private static final Uuid TOPIC = new Uuid(9, 9);
 
     private static long rate(String throttled, int partition) {
-        MetadataCache cache = new MetadataCache();
-        cache.publish(MetadataImage.EMPTY
+        MetadataCache cache = Clusters.newCache();
+        cache.publish(Clusters.EMPTY
                 .replay(new BrokerConfigChanged(null, Map.of("leader.replication.throttled.rate", "7")))
                 .replay(new TopicCreated(
                         TOPIC,
@@ -59,7 +60,7 @@ class ReplicationQuotasTest {
     /** Rule W14. Producers write 100, 200, 400 and 800 bytes a second to the four partitions. */
     @Nested
     class TheBalancersLimit {
-        private final MetadataCache cache = new MetadataCache();
+        private final MetadataCache cache = Clusters.newCache();
         private final ReplicaDirectory replicas = new ReplicaDirectory();
         private final ReplicationQuotas quotas = new ReplicationQuotas(ONE, cache, replicas);
 
@@ -77,7 +78,6 @@ class ReplicationQuotasTest {
                     }
                 });
             }
-            apply(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING));
             apply(new TopicCreated(TOPIC, "orders", partitions, Map.of()));
         }
 

@@ -1,5 +1,6 @@
 package barnabas.coordinator;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** A kind of coordinator that brings only {@link Counters} and a row gets everything else from the runtime. */
 class CoordinatorRuntimeTest {
     private static final PartitionId PARTITION = new PartitionId(Counters.TOPIC, 0, new Uuid(1, 2));
-    private static final MetadataImage IMAGE = MetadataImage.EMPTY.replay(new MetadataRecord.TopicCreated(
+    private static final MetadataImage IMAGE = Clusters.EMPTY.replay(new MetadataRecord.TopicCreated(
             PARTITION.topicId(),
             PARTITION.topic(),
             List.of(new PartitionImage(0, List.of(new BrokerId(1), new BrokerId(2)))),

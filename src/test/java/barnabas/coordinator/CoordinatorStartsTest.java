@@ -1,5 +1,6 @@
 package barnabas.coordinator;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -41,7 +42,7 @@ class CoordinatorStartsTest {
 
     @Test
     void aPartitionThatReturnsBeforeItsCoordinatorHasStoppedGetsANewOne() {
-        MetadataImage here = MetadataImage.EMPTY.replay(new MetadataRecord.TopicCreated(
+        MetadataImage here = Clusters.EMPTY.replay(new MetadataRecord.TopicCreated(
                 OFFSETS,
                 Topic.GROUP_METADATA_TOPIC_NAME,
                 List.of(new PartitionImage(0, List.of(SELF)), new PartitionImage(1, List.of(SELF))),
@@ -53,7 +54,7 @@ class CoordinatorStartsTest {
 
         starts.tell(new CoordinatorStarts.ImageChanged(here));
         asked.expectMessage(SECOND);
-        starts.tell(new CoordinatorStarts.ImageChanged(MetadataImage.EMPTY));
+        starts.tell(new CoordinatorStarts.ImageChanged(Clusters.EMPTY));
         first.expectMessageClass(PartitionCoordinator.Stop.class);
         starts.tell(new CoordinatorStarts.ImageChanged(here));
         asked.expectMessage(SECOND);

@@ -1,5 +1,6 @@
 package barnabas.gateway;
 
+import barnabas.metadata.Clusters;
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
@@ -55,10 +56,10 @@ public final class TestBroker implements AutoCloseable {
     private final GatewaySystem actors = new GatewaySystem();
     private final Gateway gateway;
     private final FakeController controller;
-    private final MetadataCache metadata = new MetadataCache();
+    private final MetadataCache metadata = Clusters.newCache();
     private final ReplicaDirectory replicas = new ReplicaDirectory();
     private final FakeLeaders leaders = new FakeLeaders(FakeController.SELF, replicas);
-    public volatile int featureLevel = FeatureLevel.FIRST;
+    public volatile int featureLevel = FeatureLevel.NEWEST;
     private final Meters meters = new Meters();
     private final List<Event> happened = new CopyOnWriteArrayList<>();
     private final List<String> logLines = new CopyOnWriteArrayList<>();

@@ -51,7 +51,7 @@ final class SteppedFlushLog implements FlushLog.Listener {
 
     final SegmentFiles files = new SegmentFiles(SegmentFiles.OPEN_MAX);
     final FlushLog flushLog;
-    int featureLevel = FeatureLevel.FLUSH_LOG;
+    int featureLevel = FeatureLevel.NEWEST;
     long freeBytes = WriteCache.FREE_BYTES_MIN;
 
     private final Flusher flusher = new Flusher(ownFlushes);

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 class WriteCacheTest extends FlushLogFixture {
     /** A log whose next small append is cached. */
     private PartitionLog caching(int partition) throws IOException {
-        process.featureLevel = FeatureLevel.WRITE_CACHE;
         PartitionLog log = joined(partition);
         appendSafely(log, 100);
         process.writeOuts.runAll();

@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.Behavior;
@@ -47,7 +48,7 @@ class ConsoleFormsTest extends ManagementTestBase {
 
     @BeforeAll
     static void publishTwoTopics() {
-        node.metadata.publish(MetadataImage.EMPTY
+        node.metadata.publish(Clusters.EMPTY
                 .replay(new BrokerRegistered(ONE, 5, new Uuid(0, 1), "127.0.0.1", 9092, null))
                 .replay(created(OFFSETS))
                 .replay(created(ORDERS)));

@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -97,7 +98,7 @@ class ConsolePagesTest extends ManagementTestBase {
     }
 
     private static void publish(List<? extends MetadataRecord> topics) {
-        MetadataImage image = MetadataImage.EMPTY
+        MetadataImage image = Clusters.EMPTY
                 .replay(new ClusterFormed("castle"))
                 .replay(new BrokerRegistered(ONE, 5, new Uuid(0, 1), "127.0.0.1", 9092, null))
                 .replay(new BrokerRegistered(TWO, 5, new Uuid(0, 2), "127.0.0.1", 9093, "b"));

@@ -51,7 +51,6 @@ class ConsoleTasksTest {
     static void start(@TempDir Path folder) throws Exception {
         broker = new SecuredNode(folder);
         broker.topic("orders", Map.of());
-        apply(new MetadataRecord.FeatureLevelRaised(FeatureLevel.NEWEST));
         broker.node.controller = (ControllerApi) Proxy.newProxyInstance(
                 ConsoleTasksTest.class.getClassLoader(),
                 new Class<?>[] {ControllerApi.class},

@@ -125,8 +125,6 @@ class HiddenNamesTest {
                         .toList(),
                 List.of(),
                 0));
-        broker.node.metadata.publish(
-                broker.node.metadata.image().replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING)));
         broker.node.leaders.leads(PartitionId.METADATA, 1, 1, 1);
         broker.node.controller = (ControllerApi) Proxy.newProxyInstance(
                 ControllerApi.class.getClassLoader(),

@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,7 +63,7 @@ class ManagementServerTest {
 
     @BeforeEach
     void reset() {
-        node.metadata.publish(MetadataImage.EMPTY);
+        node.metadata.publish(Clusters.EMPTY);
         node.leaders.forget();
         node.serving = true;
         List.copyOf(node.replicas.all()).forEach(node.replicas::closed);
@@ -338,7 +339,7 @@ class ManagementServerTest {
     }
 
     private static void publish(MetadataRecord... records) {
-        MetadataImage image = MetadataImage.EMPTY;
+        MetadataImage image = Clusters.EMPTY;
         for (MetadataRecord record : records) {
             image = image.replay(record);
         }

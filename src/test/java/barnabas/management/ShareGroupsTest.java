@@ -43,7 +43,6 @@ class ShareGroupsTest {
         broker.node.metadata.publish(broker.node
                 .metadata
                 .image()
-                .replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.QUEUES))
                 .replay(new MetadataRecord.GroupConfigChanged(
                         "mailers", Map.of("errors.deadletterqueue.topic.name", "dlq.mails"))));
         assertThat(seek("mailers", "{\"to\":0,\"share\":true,\"topics\":[\"mails\",\"letters\"]}")

@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import barnabas.metadata.Clusters;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import akka.actor.typed.ActorRef;
@@ -102,7 +103,7 @@ public final class TestNode implements AutoCloseable {
     private static final BrokerId SELF = new BrokerId(1);
 
     public final ActorSystem<Void> system;
-    public final MetadataCache metadata = new MetadataCache();
+    public final MetadataCache metadata = Clusters.newCache();
     public final ReplicaDirectory replicas = new ReplicaDirectory();
     public final RunningCoordinators running = new RunningCoordinators();
     public final GroupCoordinators coordinators = new GroupCoordinators(running);

@@ -1,5 +1,6 @@
 package barnabas.management;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.balance.Usage;
@@ -32,7 +33,7 @@ class UsageFiguresTest extends ManagementTestBase {
 
     @BeforeEach
     void resetTheCluster() {
-        MetadataImage image = MetadataImage.EMPTY.replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING));
+        MetadataImage image = Clusters.EMPTY;
         for (BrokerId broker : List.of(ONE, TWO, THREE)) {
             image = image.replay(new MetadataRecord.BrokerRegistered(broker, 5, Uuid.ONE_UUID, "host", 9092, null));
         }

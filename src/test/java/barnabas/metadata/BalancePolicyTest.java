@@ -26,7 +26,7 @@ class BalancePolicyTest {
     private static final FeatureSupport UPGRADED = broker -> OptionalInt.of(FeatureLevel.NEWEST);
     private static final BalancePolicy DEFAULTS = new BalancePolicy(BalanceMode.OFF, Set.of(), Set.of(), 50L << 20);
 
-    private MetadataImage image = Clusters.withTopic(Clusters.balancing(1, 2, 3), "orders", 1, Map.of());
+    private MetadataImage image = Clusters.withTopic(Clusters.of(1, 2, 3), "orders", 1, Map.of());
 
     private Outcome change(Target target, String name, String key, Op op, String value) {
         Decision<List<Outcome>> decision = new ConfigUpdates(image, Map.of(), UPGRADED)

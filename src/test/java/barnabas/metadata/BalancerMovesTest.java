@@ -31,7 +31,7 @@ class BalancerMovesTest {
     private static final List<BrokerId> VOTERS = brokers(1, 2, 3);
 
     /** The racks are 1 and 4, 2 and 5, 3 and 6. */
-    private MetadataImage image = cluster(Clusters.balancing());
+    private MetadataImage image = cluster(Clusters.of());
 
     private static MetadataImage cluster(MetadataImage empty) {
         MetadataImage image = empty;
@@ -293,7 +293,7 @@ class BalancerMovesTest {
 
     @Test
     void internalTopicsThatGrowAtThreeBrokersAreNotMarked() {
-        image = Clusters.withTopic(Clusters.balancing(1, 2, 3), "__consumer_offsets", 1, Map.of());
+        image = Clusters.withTopic(Clusters.of(1, 2, 3), "__consumer_offsets", 1, Map.of());
 
         apply(new Decision<>(MetadataVoters.changesAtThreeBrokers(image, brokers(1)), ""));
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class BrokerRemovalTest {
     private static final List<BrokerId> FOUNDERS = brokers(1, 2, 3);
 
-    private MetadataImage image = Clusters.balancing(1, 2, 3, 4, 14);
+    private MetadataImage image = Clusters.of(1, 2, 3, 4, 14);
     private boolean isOnline;
     private boolean isMember;
 
@@ -80,12 +80,12 @@ class BrokerRemovalTest {
     @Test
     void aClusterThatHasShrunkDoesNotWaitForItsFounders() {
         TopicDefaults defaults = new TopicDefaults(1, 3, 3);
-        image = Clusters.balancing(1, 2, 3).replay(new MetadataVotersChosen(brokers(1)));
+        image = Clusters.of(1, 2, 3).replay(new MetadataVotersChosen(brokers(1)));
         remove(2);
         remove(3);
 
         assertThat(defaults.replicationFactor(image)).isEqualTo(1);
-        assertThat(defaults.replicationFactor(Clusters.balancing(1))).isEqualTo(3);
+        assertThat(defaults.replicationFactor(Clusters.of(1))).isEqualTo(3);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package barnabas.metadata;
 
+import barnabas.broker.MetadataCache;
 import barnabas.model.BrokerId;
 import barnabas.model.Eras;
 import barnabas.model.FeatureLevel;
@@ -14,20 +15,31 @@ import org.jspecify.annotations.Nullable;
 
 /** Small clusters for tests. */
 public final class Clusters {
+    /** Nothing but the newest feature level. {@link MetadataImage#EMPTY} has the first one, which no new cluster has. */
+    public static final MetadataImage EMPTY = atLevel(FeatureLevel.NEWEST, MetadataImage.EMPTY);
+
     private Clusters() {}
 
+    /** The same cluster at another feature level, also a lower one. */
+    public static MetadataImage atLevel(int level, MetadataImage image) {
+        return image.replay(new MetadataRecord.FeatureLevelRaised(level));
+    }
+
+    /** A cache that begins with {@link #EMPTY}. */
+    public static MetadataCache newCache() {
+        MetadataCache cache = new MetadataCache();
+        cache.publish(EMPTY);
+        return cache;
+    }
+
+    /** A cluster at the newest feature level, as every new one is. */
     public static MetadataImage of(int... brokers) {
-        MetadataImage image = MetadataImage.EMPTY.replay(new MetadataRecord.ClusterFormed("cluster"));
+        MetadataImage image = EMPTY.replay(new MetadataRecord.ClusterFormed("cluster"));
         for (int broker : brokers) {
             image = image.replay(new MetadataRecord.BrokerRegistered(
                     new BrokerId(broker), 1, directory(broker), "host", 9092, null));
         }
         return image;
-    }
-
-    /** A cluster with the balancer's feature level. */
-    static MetadataImage balancing(int... brokers) {
-        return of(brokers).replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING));
     }
 
     /** Sets a key for all brokers. */

@@ -18,7 +18,7 @@ class EraChangeTest {
     private static final Uuid TOPIC = new Uuid(1, 1);
     private static final int SECOND_ERA = Eras.firstEpochAfter(Eras.FIRST_MIRRORED);
 
-    private MetadataImage image = MetadataImage.EMPTY;
+    private MetadataImage image = Clusters.EMPTY;
 
     EraChangeTest() {
         IntStream.rangeClosed(1, 4)

@@ -19,7 +19,7 @@ class MirrorUpdatesTest {
     private static final MirrorImage OLD = new MirrorImage("old", "kafka", ".*", "", MirrorImage.NO_THROTTLE, false);
 
     private MetadataImage image =
-            Clusters.of(1, 2, 3, 4).replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.MIRRORS));
+            Clusters.of(1, 2, 3, 4);
 
     /** The records pass through their codec, as on a broker. */
     private Errors change(MirrorChange change) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class NewTopicsAreEvenTest {
     @Test
     void nineBrokersInThreeRacksGetEqualNumbersOfReplicas() {
-        MetadataImage image = MetadataImage.EMPTY;
+        MetadataImage image = Clusters.EMPTY;
         for (int id = 1; id <= 9; id++) {
             image = image.replay(new MetadataRecord.BrokerRegistered(
                     new BrokerId(id), 1, new Uuid(1, id), "host", 9092, "r" + id % 3));

@@ -153,7 +153,7 @@ class ReplicaPlacerTest {
     }
 
     private static MetadataImage image(Collection<BrokerImage> brokers) {
-        MetadataImage image = Clusters.balancing();
+        MetadataImage image = Clusters.of();
         for (BrokerImage broker : brokers) {
             image = image.replay(MetadataRecord.BrokerRegistered.of(broker));
         }

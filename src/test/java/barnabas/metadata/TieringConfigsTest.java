@@ -13,7 +13,7 @@ class TieringConfigsTest {
     private static final Map<String, String> TIERED = Map.of(ENABLE, "true");
     private static final Map<String, String> WITH_STORE = Map.of("remote.log.storage.system.enable", "true");
     private static final MetadataImage CLUSTER =
-            Clusters.of(1).replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.TIERING));
+            Clusters.of(1);
 
     private static Outcome change(MetadataImage image, Map<String, String> before, Map<String, String> after) {
         return TieringConfigs.validateTopic(image, "orders", before, after, WITH_STORE);
@@ -27,7 +27,7 @@ class TieringConfigsTest {
     @Test
     void aTopicCanBeTieredWhenTheClusterHasTheLevelAndAStore() {
         assertThat(change(CLUSTER, Map.of(), TIERED)).isEqualTo(Outcome.DONE);
-        assertRefused(change(Clusters.balancing(1), Map.of(), TIERED), "needs feature level 4");
+        assertRefused(change(Clusters.of(1), Map.of(), TIERED), "needs feature level 4");
         assertRefused(TieringConfigs.validateTopic(CLUSTER, "orders", Map.of(), TIERED, Map.of()), "set tiering.store");
     }
 
@@ -78,7 +78,7 @@ class TieringConfigsTest {
 
     @Test
     void aKeyThatAnOldVersionHasStoredGetsNoEffectByAnUpgrade() {
-        MetadataImage old = Clusters.withTopic(Clusters.balancing(1), "orders", 1, TIERED);
+        MetadataImage old = Clusters.withTopic(Clusters.of(1), "orders", 1, TIERED);
         MetadataImage upgraded = old;
         for (MetadataRecord record : TieringConfigs.changesAt(FeatureLevel.TIERING, old)) {
             upgraded = upgraded.replay(record);

@@ -118,8 +118,7 @@ class PartitionReplicaTest {
 
     /** Rules B1 and B4: the second flush joins the flush log. */
     @Test
-    void fromFeatureLevel3OnAnAcknowledgedBatchIsSafeBeforeItsSegmentIsFlushed() {
-        host.shared.directory().raiseFormat(FeatureLevel.FLUSH_LOG);
+    void anAcknowledgedBatchIsSafeBeforeItsSegmentIsFlushed() {
         Replica replica = host.open(Flush.ACKED);
         for (String value : List.of("a", "b", "c")) {
             produce(replica, 1, Batches.of(value));
@@ -131,7 +130,6 @@ class PartitionReplicaTest {
     /** Rule B11. */
     @Test
     void withFlushOsALogIsFlushedInTheBackgroundLongBeforeItsCheckpoint() {
-        host.shared.directory().raiseFormat(FeatureLevel.FLUSH_LOG);
         Replica replica = host.open(Flush.OS);
         String value = "v".repeat((int) LogAppender.BACKGROUND_FLUSH_BYTES / 16);
         for (int i = 0; i < 15; i++) {
@@ -463,7 +461,6 @@ class PartitionReplicaTest {
     /** Rule V7. */
     @Test
     void afterAChangeToFlushOsNoRecordIsAcknowledgedFromTheWriteCache() {
-        host.shared.directory().raiseFormat(FeatureLevel.WRITE_CACHE);
         ActorRef<ReplicaCommand> actor = host.start(settings(Flush.ACKED));
         Replica replica = host.nextOpened();
         PartitionLog log = host.log().log();

@@ -1,5 +1,6 @@
 package barnabas.partition;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -76,7 +77,7 @@ class QueueDamageTest {
     }
 
     private static Queues queues(ReplicaHost host, Replica replica) {
-        MetadataCache metadata = new MetadataCache();
+        MetadataCache metadata = Clusters.newCache();
         List<PartitionImage> partitions = List.of(new PartitionImage(0, List.of(new BrokerId(1))));
         metadata.publish(metadata.image().replay(new TopicCreated(ORDERS.topicId(), "orders", partitions, Map.of())));
         ShareStore store = new ShareStore() {

@@ -1,5 +1,6 @@
 package barnabas.partition;
 
+import barnabas.model.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -107,6 +108,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                 .withFallback(PartitionJournalActor.section(dir).atPath(JOURNAL))
                 .withFallback(ConfigFactory.load()));
         DataDirectory directory = DataDirectory.open(dir, broker, Optional.empty());
+        directory.raiseFormat(FeatureLevel.NEWEST);
         stateLog = new FlakyStateLog(directory);
         shared = new ReplicaContext(
                 kit.system(),

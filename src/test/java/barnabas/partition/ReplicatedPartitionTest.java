@@ -284,7 +284,6 @@ class ReplicatedPartitionTest extends ThreeReplicas {
     /** Rule M6: a batch that a producer repeats may be below the new log start. */
     @Test
     void aReplicaThatWasResetKnowsProducersWhoseRecordsAreDeleted() {
-        hosts.forEach(host -> host.shared.directory().raiseFormat(FeatureLevel.NEWEST));
         ReplicaHost leader = leader();
         commit(leader, "a");
         awaitHighWatermark(1);

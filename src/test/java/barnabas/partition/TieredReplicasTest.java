@@ -80,7 +80,6 @@ class TieredReplicasTest extends ThreeReplicas {
     }
 
     private void finalizeTheUpgrade() {
-        hosts.forEach(host -> host.shared.directory().raiseFormat(FeatureLevel.STORE_GENERATIONS));
     }
 
     private CompletableFuture<Boolean> switchOff() {

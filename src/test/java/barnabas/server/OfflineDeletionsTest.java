@@ -1,5 +1,6 @@
 package barnabas.server;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.metadata.MetadataImage;
@@ -31,13 +32,13 @@ class OfflineDeletionsTest {
     /** A topic that was created after the newest snapshot is not in it, but on this broker's disk. */
     @Test
     void anImageFromBeforeThisStartProvesNothing() {
-        MetadataImage snapshot = MetadataImage.EMPTY.replay(started(400));
+        MetadataImage snapshot = Clusters.EMPTY.replay(started(400));
         assertThat(deletions.deletionsProvenBy(snapshot)).isEmpty();
     }
 
     @Test
     void topicsThatAreMissingAfterThisStartWereDeleted() {
-        MetadataImage now = MetadataImage.EMPTY.replay(created(KEPT, "kept")).replay(started(500));
+        MetadataImage now = Clusters.EMPTY.replay(created(KEPT, "kept")).replay(started(500));
         assertThat(deletions.deletionsProvenBy(now)).containsExactly(GONE);
         assertThat(deletions.deletionsProvenBy(now)).as("each is reported once").isEmpty();
     }

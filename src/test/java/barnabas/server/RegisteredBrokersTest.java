@@ -1,5 +1,6 @@
 package barnabas.server;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.metadata.MetadataImage;
@@ -21,7 +22,7 @@ class RegisteredBrokersTest {
     void brokersAreReportedWhenTheyChangeButNotFromImagesBeforeThisStart() {
         List<Set<BrokerId>> reported = new ArrayList<>();
         RegisteredBrokers brokers = new RegisteredBrokers(SELF, 8, reported::add);
-        MetadataImage image = MetadataImage.EMPTY;
+        MetadataImage image = Clusters.EMPTY;
         for (MetadataRecord record : List.of(
                 registered(SELF, 7),
                 registered(OTHER, 1),

@@ -10,7 +10,7 @@ public enum Contender {
     /** The newest release of Barnabas. It takes part in any row, but only if the options name it. */
     RELEASE("Barnabas " + Contender.RELEASE_VERSION);
 
-    public static final String RELEASE_VERSION = "0.2.0";
+    public static final String RELEASE_VERSION = "0.3.0";
 
     private final String label;
 

@@ -1,5 +1,6 @@
 package barnabas.broker.balance;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -90,11 +91,11 @@ class ClusterUsageTest {
     }
 
     private Map<BrokerId, UsageReport> collect(int featureLevel) {
-        MetadataImage image = MetadataImage.EMPTY.replay(new MetadataRecord.FeatureLevelRaised(featureLevel));
+        MetadataImage image = Clusters.EMPTY.replay(new MetadataRecord.FeatureLevelRaised(featureLevel));
         for (BrokerId broker : List.of(ONE, TWO, SILENT, OFFLINE)) {
             image = image.replay(new MetadataRecord.BrokerRegistered(broker, 1, Uuid.ONE_UUID, "host", 9092, null));
         }
-        MetadataCache cache = new MetadataCache();
+        MetadataCache cache = Clusters.newCache();
         cache.publish(image);
         Leaders online = fake(Leaders.class, (isAlive, broker) -> !broker[0].equals(OFFLINE));
         Scheduler unused = fake(Scheduler.class, (method, arguments) -> fail("unexpected call: " + method));

@@ -1,5 +1,6 @@
 package barnabas.broker.balance;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.metadata.MetadataImage;
@@ -21,7 +22,7 @@ class CompletedMovesTest {
     private static final BrokerId ONE = new BrokerId(1);
     private static final BrokerId TWO = new BrokerId(2);
 
-    private final MetadataImage image = MetadataImage.EMPTY
+    private final MetadataImage image = Clusters.EMPTY
             .replay(new MetadataRecord.TopicCreated(
                     ORDERS,
                     "orders",
@@ -51,7 +52,7 @@ class CompletedMovesTest {
     @Test
     void aMoveThatDoesNotEndDoesNotDelayOthers() {
         int count = CompletedMoves.PARTITIONS_MAX + 1;
-        MetadataImage all = MetadataImage.EMPTY.replay(new MetadataRecord.TopicCreated(
+        MetadataImage all = Clusters.EMPTY.replay(new MetadataRecord.TopicCreated(
                 ORDERS,
                 "orders",
                 IntStream.range(0, count)

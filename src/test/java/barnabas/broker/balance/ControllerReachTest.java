@@ -1,5 +1,6 @@
 package barnabas.broker.balance;
 
+import barnabas.metadata.Clusters;
 import static barnabas.broker.balance.ControllerReach.ATTEMPTS_MAX;
 import static barnabas.broker.balance.ControllerReach.CUT_MIN_MS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +22,7 @@ class ControllerReachTest {
 
     private final FakeLeaders leaders = new FakeLeaders(ONE, new ReplicaDirectory());
     private final ControllerReach reach = new ControllerReach(ONE);
-    private MetadataImage image = MetadataImage.EMPTY;
+    private MetadataImage image = Clusters.EMPTY;
 
     @BeforeEach
     void register() {

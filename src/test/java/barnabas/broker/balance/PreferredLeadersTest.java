@@ -1,5 +1,6 @@
 package barnabas.broker.balance;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.FakeLeaders;
@@ -192,7 +193,7 @@ class PreferredLeadersTest {
     @ParameterizedTest
     @ValueSource(strings = {"barnabas.balance.no-leaders", "barnabas.balance.draining"})
     void aListedBrokerLeadsAgainOnlyAfterItIsTakenOffTheList(String list) {
-        MetadataImage listed = image(1).replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING))
+        MetadataImage listed = image(1)
                 .replay(new MetadataRecord.BrokerConfigChanged(null, Map.of(list, "2")));
         leaders.leads(ORDERS, 1, 5, 1, 2);
         for (long nowMs = 0; nowMs < 60_000; nowMs += 1000) {
@@ -218,7 +219,7 @@ class PreferredLeadersTest {
     }
 
     private static MetadataImage image(int partitions) {
-        MetadataImage image = MetadataImage.EMPTY;
+        MetadataImage image = Clusters.EMPTY;
         for (int broker = 1; broker <= 3; broker++) {
             image = image.replay(
                     new MetadataRecord.BrokerRegistered(new BrokerId(broker), 1, Uuid.ZERO_UUID, "host", 9092, null));

@@ -1,5 +1,6 @@
 package barnabas.broker.balance;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.balance.UsageReport;
@@ -21,7 +22,7 @@ class RecentUsageTest {
     private static final BrokerId TWO = new BrokerId(2);
     private static final UsageReport REPORT = new UsageReport(null, Map.of());
 
-    private final MetadataCache metadata = new MetadataCache();
+    private final MetadataCache metadata = Clusters.newCache();
     private final List<CompletableFuture<UsageReport>> asked = new ArrayList<>();
     private final List<Runnable> whenLate = new ArrayList<>();
     private final List<Runnable> whenOld = new ArrayList<>();
@@ -29,7 +30,7 @@ class RecentUsageTest {
 
     @BeforeEach
     void raiseTheLevel() {
-        metadata.publish(MetadataImage.EMPTY.replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING)));
+        metadata.publish(Clusters.EMPTY);
     }
 
     private CompletableFuture<UsageReport> ask() {
@@ -85,7 +86,7 @@ class RecentUsageTest {
 
     @Test
     void belowItsFeatureLevelNoBrokerIsAskedOrNamed() {
-        metadata.publish(MetadataImage.EMPTY);
+        metadata.publish(Clusters.EMPTY);
 
         assertThat(page(ONE, TWO)).isCompletedWithValue(new Reports(Map.of(), null));
         assertThat(asked).isEmpty();

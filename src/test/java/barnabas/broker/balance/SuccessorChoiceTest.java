@@ -1,5 +1,6 @@
 package barnabas.broker.balance;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.FakeLeaders;
@@ -45,9 +46,8 @@ class SuccessorChoiceTest {
         List<PartitionImage> partitions = IntStream.range(0, 5)
                 .mapToObj(number -> new PartitionImage(number, List.of(ONE, TWO, THREE)))
                 .toList();
-        MetadataImage image = MetadataImage.EMPTY
+        MetadataImage image = Clusters.EMPTY
                 .replay(new MetadataRecord.TopicCreated(TOPIC, "orders", partitions, Map.of()))
-                .replay(new MetadataRecord.FeatureLevelRaised(FeatureLevel.BALANCING))
                 .replay(new MetadataRecord.BrokerConfigChanged(null, Map.of("barnabas.balance.no-leaders", noLeaders)));
         return new SuccessorChoice(
                 ONE, image.replay(started(TWO, twoSinceMs)).replay(started(THREE, threeSinceMs)), leaders, NOW_MS);

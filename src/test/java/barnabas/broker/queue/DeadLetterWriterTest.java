@@ -1,5 +1,6 @@
 package barnabas.broker.queue;
 
+import barnabas.metadata.Clusters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,7 +56,7 @@ class DeadLetterWriterTest {
     private static final PartitionId TARGET = new PartitionId("dlq.jobs", 2, LETTERS);
     private static final String ENABLE = "errors.deadletterqueue.group.enable";
 
-    private final MetadataCache metadata = new MetadataCache();
+    private final MetadataCache metadata = Clusters.newCache();
     private final FakeLeaders leaders = new FakeLeaders(SELF, new ReplicaDirectory());
     private final List<ByteBuffer> batches = new CopyOnWriteArrayList<>();
     private CompletionStage<Outcome> appended = CompletableFuture.completedFuture(Outcome.DONE);

@@ -1,5 +1,6 @@
 package barnabas.broker.queue;
 
+import barnabas.metadata.Clusters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -309,7 +310,7 @@ class LogReadsTest {
     }
 
     private long oldestDueMs(RecordAges.Cache known, String delayHeaders) throws IOException {
-        MetadataImage image = MetadataImage.EMPTY.replay(
+        MetadataImage image = Clusters.EMPTY.replay(
                 new MetadataRecord.GroupConfigChanged("workers", Map.of("barnabas.share.delay.headers", delayHeaders)));
         LogReads reads = new LogReads(partition -> replica, Runnable::run, new BatchCache(1 << 20));
         return new RecordAges(reads, known, new QueueConfigs(Map.of(), 1).of(image, "workers"), 5000)

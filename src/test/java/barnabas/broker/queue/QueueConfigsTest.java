@@ -1,5 +1,6 @@
 package barnabas.broker.queue;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QueueConfigsTest {
     private static QueueSettings of(Map<String, String> node, Map<String, String> own) {
         return new QueueConfigs(node, 1)
-                .of(MetadataImage.EMPTY.replay(new GroupConfigChanged("workers", own)), "workers");
+                .of(Clusters.EMPTY.replay(new GroupConfigChanged("workers", own)), "workers");
     }
 
     @Test

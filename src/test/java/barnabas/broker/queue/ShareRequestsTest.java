@@ -1,5 +1,6 @@
 package barnabas.broker.queue;
 
+import barnabas.metadata.Clusters;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,7 +53,7 @@ class ShareRequestsTest {
     private static final String LONGEST_NAME = "g".repeat(Short.MAX_VALUE);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final MetadataCache metadata = new MetadataCache();
+    private final MetadataCache metadata = Clusters.newCache();
     private final FakeLeaders leaders = new FakeLeaders(new BrokerId(1), new ReplicaDirectory());
     private final Map<BrokerId, Broker> brokers = new HashMap<>();
     private final Broker one = new Broker(1);
@@ -64,7 +65,7 @@ class ShareRequestsTest {
     }
 
     private void setLevel(int level) {
-        MetadataImage image = MetadataImage.EMPTY.replay(new FeatureLevelRaised(level));
+        MetadataImage image = Clusters.EMPTY.replay(new FeatureLevelRaised(level));
         for (BrokerId id : brokers.keySet()) {
             image = image.replay(new BrokerRegistered(id, 1, new Uuid(0, id.value()), "host", 9092, null));
         }

@@ -1,5 +1,6 @@
 package barnabas.broker.transaction;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,7 +38,7 @@ class TransactionRequestsLinkTest {
     private static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
     private static final EndRequest COMMIT = new EndRequest(7, (short) 1, true, 3, true, 42, EndRequest.UNKNOWN);
 
-    private final MetadataCache metadata = new MetadataCache();
+    private final MetadataCache metadata = Clusters.newCache();
     private final List<Broker> brokers = new ArrayList<>();
 
     /** A broker whose coordinator adds every partition, in a transaction with the broker's number. */
@@ -81,7 +82,7 @@ class TransactionRequestsLinkTest {
 
     @BeforeEach
     void start() {
-        metadata.publish(MetadataImage.EMPTY
+        metadata.publish(Clusters.EMPTY
                 .replay(created("__transaction_state", STATE))
                 .replay(created("orders", ORDERS)));
         for (int id = 1; id <= 3; id++) {

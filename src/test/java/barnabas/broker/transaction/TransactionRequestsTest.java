@@ -1,5 +1,6 @@
 package barnabas.broker.transaction;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.FakeLeaders;
@@ -48,14 +49,14 @@ class TransactionRequestsTest {
     private static final OpenTransactionsRequest SUSPECTS = new OpenTransactionsRequest(ORDERS_0, Set.of(7L, 8L, 9L));
     private static final EndRequest COMMIT = new EndRequest(7, (short) 1, true, 3, true, 42, EndRequest.UNKNOWN);
 
-    private final MetadataCache metadata = new MetadataCache();
+    private final MetadataCache metadata = Clusters.newCache();
     private final FakeLeaders leaders = new FakeLeaders(ONE, new ReplicaDirectory());
     private final Map<BrokerId, Links> cluster = new HashMap<>();
     private final Broker one = new Broker(ONE);
     private final Broker two = new Broker(TWO);
 
     TransactionRequestsTest() {
-        metadata.publish(MetadataImage.EMPTY
+        metadata.publish(Clusters.EMPTY
                 .replay(created("__transaction_state", STATE, 50))
                 .replay(created("orders", ORDERS.topicId(), 1)));
     }
@@ -188,7 +189,7 @@ class TransactionRequestsTest {
         assertThat(two.join("pay")).as("without a response").isEqualTo(unavailable);
         two.joined = CompletableFuture.failedFuture(new IllegalStateException("on purpose"));
         assertThat(two.join("pay")).as("after a bug").isEqualTo(unavailable);
-        metadata.publish(MetadataImage.EMPTY);
+        metadata.publish(Clusters.EMPTY);
         assertThat(one.join("pay")).as("without the topic").isEqualTo(unavailable);
     }
 
@@ -258,7 +259,7 @@ class TransactionRequestsTest {
     @Test
     void aPartitionThatDoesNotExistIsReported() throws Exception {
         assertThat(one.end()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
-        metadata.publish(MetadataImage.EMPTY);
+        metadata.publish(Clusters.EMPTY);
         assertThat(one.end()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         one.links.listener.accept(ORDERS.topicIdPartition());
         assertThat(one.found).isEmpty();
@@ -301,7 +302,7 @@ class TransactionRequestsTest {
         leaders.leaderless(new PartitionId("__transaction_state", 10, STATE));
         assertThat(one.hanging()).as("a partition has no leader").isEmpty();
         assertThat(one.creations).isZero();
-        metadata.publish(MetadataImage.EMPTY);
+        metadata.publish(Clusters.EMPTY);
         assertThat(one.hanging()).as("the topic is missing").isEmpty();
         assertThat(one.creations).as("requests to create it").isEqualTo(1);
     }

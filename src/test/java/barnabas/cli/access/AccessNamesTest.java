@@ -37,7 +37,6 @@ class AccessNamesTest {
     static void start(@TempDir Path dir) throws Exception {
         broker = new AdminBroker(dir, Authorizer.Mode.OBSERVE);
         admin = new Clients(broker.bootstrap()).admin();
-        Users.enable(admin);
     }
 
     @AfterEach

@@ -38,7 +38,6 @@ class UserCommandTest {
     static void start() throws Exception {
         broker = new AdminBroker(dir);
         admin = new Clients(broker.bootstrap()).admin();
-        barnabas.it.Users.enable(admin);
     }
 
     @AfterAll

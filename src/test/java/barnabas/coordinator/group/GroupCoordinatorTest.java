@@ -1,5 +1,6 @@
 package barnabas.coordinator.group;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -85,7 +86,7 @@ class GroupCoordinatorTest {
 
     private void start(GroupSettings settings) {
         ActiveGroups.Parts groups = new ActiveGroups.Parts(
-                settings, () -> MetadataImage.EMPTY, happened::add, TransactionCoordination.NONE);
+                settings, () -> Clusters.EMPTY, happened::add, TransactionCoordination.NONE);
         coordinator =
                 KIT.spawn(new CoordinatorKinds(Map.of(PARTITION.topic(), groups), running, clock, System::nanoTime)
                         .coordinator(PARTITION, replica::get));

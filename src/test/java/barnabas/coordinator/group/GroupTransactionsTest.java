@@ -1,5 +1,6 @@
 package barnabas.coordinator.group;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -88,7 +89,7 @@ class GroupTransactionsTest {
 
     private ActorRef<PartitionCoordinator.Command> start() {
         ActiveGroups.Parts groups =
-                new ActiveGroups.Parts(GroupSettings.DEFAULTS, () -> MetadataImage.EMPTY, Events.NONE, this::join);
+                new ActiveGroups.Parts(GroupSettings.DEFAULTS, () -> Clusters.EMPTY, Events.NONE, this::join);
         return KIT.spawn(
                 new CoordinatorKinds(Map.of(PARTITION.topic(), groups), running, Instant::now, System::nanoTime)
                         .coordinator(PARTITION, () -> log));

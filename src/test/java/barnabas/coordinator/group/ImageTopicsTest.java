@@ -1,5 +1,6 @@
 package barnabas.coordinator.group;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.group.Topics;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ImageTopicsTest {
     private static final Uuid ORDERS = new Uuid(1, 1);
 
-    private MetadataImage image = MetadataImage.EMPTY
+    private MetadataImage image = Clusters.EMPTY
             .replay(new BrokerRegistered(new BrokerId(1), 1, new Uuid(0, 1), "127.0.0.1", 9092, "east"))
             .replay(new BrokerRegistered(new BrokerId(2), 1, new Uuid(0, 2), "127.0.0.1", 9093, null))
             .replay(new TopicCreated(

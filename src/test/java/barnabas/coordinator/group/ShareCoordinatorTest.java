@@ -1,5 +1,6 @@
 package barnabas.coordinator.group;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -49,7 +50,7 @@ class ShareCoordinatorTest {
     private static final Uuid JOBS = new Uuid(3, 4);
     private static final int PARTITIONS = 50;
     private static final ActorTestKit KIT = ActorTestKit.create();
-    private static final MetadataImage IMAGE = MetadataImage.EMPTY
+    private static final MetadataImage IMAGE = Clusters.EMPTY
             .replay(new TopicCreated(
                     JOBS,
                     "jobs",

@@ -1,5 +1,6 @@
 package barnabas.coordinator.group;
 
+import barnabas.metadata.Clusters;
 import barnabas.coordinator.Lead;
 import barnabas.coordinator.ManualCoordinator;
 import barnabas.coordinator.Origin;
@@ -75,7 +76,7 @@ public final class SimulatedGroups {
                 new Results(),
                 () -> Instant.ofEpochMilli(host.nowMs()),
                 () -> host.nowMs() * 1_000_000);
-        return new ActiveGroups.Parts(GroupSettings.DEFAULTS, () -> MetadataImage.EMPTY, Events.NONE, transactions)
+        return new ActiveGroups.Parts(GroupSettings.DEFAULTS, () -> Clusters.EMPTY, Events.NONE, transactions)
                 .create(lead);
     }
 

@@ -1,5 +1,6 @@
 package barnabas.coordinator.transaction;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.Test;
 /** A transaction coordinator with its log in memory. */
 class TransactionCoordinatorTest {
     private static final PartitionId PARTITION = new PartitionId("__transaction_state", 0, new Uuid(1, 2));
-    private static final MetadataImage IMAGE = MetadataImage.EMPTY.replay(new TopicCreated(
+    private static final MetadataImage IMAGE = Clusters.EMPTY.replay(new TopicCreated(
             PARTITION.topicId(),
             PARTITION.topic(),
             List.of(new PartitionImage(0, List.of(new BrokerId(1)))),

@@ -73,8 +73,8 @@ public final class AdminBroker implements AutoCloseable {
     private final ReplicaDirectory replicas = new ReplicaDirectory();
     private final AtomicLong applied = new AtomicLong();
     private final FakeLeaders leaders = new FakeLeaders(SELF, replicas);
-    /** The levels that the brokers announce. Brokers of the first release create the cluster, and are then upgraded. */
-    private volatile FeatureSupport features = broker -> OptionalInt.of(FeatureLevel.FIRST);
+    /** The levels that the brokers announce. */
+    private volatile FeatureSupport features;
 
     private final Gateway gateway;
     private final ControllerClient client;
@@ -85,6 +85,12 @@ public final class AdminBroker implements AutoCloseable {
 
     /** With a mode other than {@code OFF}, the broker stores ACLs. It never enforces them. */
     public AdminBroker(Path dataDirectory, Authorizer.Mode authorization) throws Exception {
+        this(dataDirectory, authorization, FeatureLevel.NEWEST);
+    }
+
+    /** Brokers of this feature level create the cluster. They are then upgraded, but the level is not raised. */
+    public AdminBroker(Path dataDirectory, Authorizer.Mode authorization, int level) throws Exception {
+        features = broker -> OptionalInt.of(level);
         ActorSystem system = actors.system();
         MemoryReplica metadataLog = MemoryReplica.ofMetadata();
         replicas.opened(metadataLog);

@@ -1,5 +1,6 @@
 package barnabas.gateway.data;
 
+import barnabas.metadata.Clusters;
 import akka.actor.Cancellable;
 import barnabas.access.Authorizer;
 import barnabas.access.CertificateNames;
@@ -64,7 +65,7 @@ final class FetchFixture {
     /** What all further requests have in common. */
     final FetchRequestData options = new FetchRequestData().setMinBytes(1);
 
-    private final MetadataCache metadata = new MetadataCache();
+    private final MetadataCache metadata = Clusters.newCache();
     private final FetchReader reader = new FetchReader(
             new PartitionLookup(metadata, replicas, leaders), ReadReplicas.rackAware(SELF), new Meters(), event -> {});
     private final List<MemoryReplica> partitions = new ArrayList<>();

@@ -1,5 +1,6 @@
 package barnabas.gateway.data;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.access.Session;
@@ -46,13 +47,13 @@ class MetadataHandlerTest {
     private static final Uuid ORDERS = new Uuid(0, 9);
     private static final Uuid BILLS = new Uuid(0, 10);
 
-    private final MetadataCache metadata = new MetadataCache();
+    private final MetadataCache metadata = Clusters.newCache();
     private final FakeLeaders leaders = new FakeLeaders(ONE, new ReplicaDirectory());
     private final FakeController controller = new FakeController(metadata, new ReplicaDirectory());
     private final Queue<Runnable> steps = new ArrayDeque<>();
     private final List<Integer> answered = new ArrayList<>();
     private final List<Integer> brokers = new ArrayList<>();
-    private final MetadataImage image = MetadataImage.EMPTY
+    private final MetadataImage image = Clusters.EMPTY
             .replay(new BrokerRegistered(ONE, 1, Uuid.ZERO_UUID, "h", 9092, null))
             .replay(new TopicCreated(ORDERS, "orders", List.of(new PartitionImage(0, List.of(ONE))), Map.of()));
     private long waitedNanos;

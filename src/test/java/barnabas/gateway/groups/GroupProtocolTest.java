@@ -1,5 +1,6 @@
 package barnabas.gateway.groups;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -82,9 +83,9 @@ class GroupProtocolTest {
 
     @BeforeAll
     static void start() {
-        MetadataCache cache = new MetadataCache();
+        MetadataCache cache = Clusters.newCache();
         List<PartitionImage> one = List.of(new PartitionImage(0, List.of(SELF), List.of(new Uuid(0, 1))));
-        cache.publish(MetadataImage.EMPTY
+        cache.publish(Clusters.EMPTY
                 .replay(new BrokerRegistered(SELF, 1, new Uuid(0, 1), "127.0.0.1", 9092, null))
                 .replay(new TopicCreated(OFFSETS, "__consumer_offsets", one, Map.of()))
                 .replay(new TopicCreated(ORDERS, "orders", one, Map.of())));

@@ -1,5 +1,6 @@
 package barnabas.gateway.groups;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -59,9 +60,9 @@ class HeldHeartbeatProtocolTest {
 
     @BeforeAll
     static void start() {
-        MetadataCache cache = new MetadataCache();
+        MetadataCache cache = Clusters.newCache();
         List<PartitionImage> one = List.of(new PartitionImage(0, List.of(SELF), List.of(new Uuid(0, 1))));
-        cache.publish(MetadataImage.EMPTY.replay(new TopicCreated(OFFSETS, "__consumer_offsets", one, Map.of())));
+        cache.publish(Clusters.EMPTY.replay(new TopicCreated(OFFSETS, "__consumer_offsets", one, Map.of())));
         ReplicaDirectory replicas = new ReplicaDirectory();
         PartitionId partition = new PartitionId("__consumer_offsets", 0, OFFSETS);
         RunningCoordinators running = new RunningCoordinators();

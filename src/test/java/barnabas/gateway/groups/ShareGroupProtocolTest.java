@@ -1,5 +1,6 @@
 package barnabas.gateway.groups;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -77,8 +78,8 @@ class ShareGroupProtocolTest {
 
     @BeforeAll
     static void start() {
-        MetadataCache cache = new MetadataCache();
-        cache.publish(MetadataImage.EMPTY
+        MetadataCache cache = Clusters.newCache();
+        cache.publish(Clusters.EMPTY
                 .replay(new TopicCreated(OFFSETS.topicId(), OFFSETS.topic(), partitions(1), Map.of()))
                 .replay(new TopicCreated(JOBS, "jobs", partitions(4), Map.of())));
         ReplicaDirectory replicas = new ReplicaDirectory();
@@ -95,7 +96,6 @@ class ShareGroupProtocolTest {
                         image -> {},
                         Set.of(),
                         Events.NONE)));
-        broker.featureLevel = FeatureLevel.QUEUES;
         var join = new ShareGroupHeartbeatRequestData()
                 .setGroupId("workers")
                 .setMemberId("a")
@@ -226,7 +226,7 @@ class ShareGroupProtocolTest {
         try {
             assertThat(shareVersion()).isZero();
         } finally {
-            broker.featureLevel = FeatureLevel.QUEUES;
+            broker.featureLevel = FeatureLevel.NEWEST;
         }
     }
 

@@ -1,5 +1,6 @@
 package barnabas.gateway.groups;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -58,9 +59,9 @@ class TxnOffsetCommitProtocolTest {
 
     @BeforeAll
     static void start() {
-        MetadataCache cache = new MetadataCache();
+        MetadataCache cache = Clusters.newCache();
         List<PartitionImage> one = List.of(new PartitionImage(0, List.of(SELF), List.of(new Uuid(0, 1))));
-        cache.publish(MetadataImage.EMPTY
+        cache.publish(Clusters.EMPTY
                 .replay(new TopicCreated(PARTITION.topicId(), PARTITION.topic(), one, Map.of()))
                 .replay(new TopicCreated(new Uuid(2, 2), "orders", one, Map.of())));
         ReplicaDirectory replicas = new ReplicaDirectory();

@@ -1,5 +1,6 @@
 package barnabas.gateway.permissions;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.gateway.Guard;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class PermissionTableTest {
     @Test
     void everyServedApiHasOneGuard() {
-        List<ApiKeys> guarded = PermissionTable.create(() -> MetadataImage.EMPTY, true).stream()
+        List<ApiKeys> guarded = PermissionTable.create(() -> Clusters.EMPTY, true).stream()
                 .<ApiKeys>map(Guard::api)
                 .toList();
         assertThat(guarded).containsExactlyInAnyOrderElementsOf(ServedApis.possible());

@@ -1,5 +1,6 @@
 package barnabas.gateway.permissions;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.access.Acls;
@@ -23,7 +24,7 @@ class TopicGuardsTest {
     @SuppressWarnings("unchecked")
     private static final Guard<MetadataRequestData, MetadataResponseData> METADATA =
             (Guard<MetadataRequestData, MetadataResponseData>)
-                    PermissionTable.create(() -> MetadataImage.EMPTY, true).stream()
+                    PermissionTable.create(() -> Clusters.EMPTY, true).stream()
                             .filter(guard -> guard.api() == ApiKeys.METADATA)
                             .findAny()
                             .orElseThrow();

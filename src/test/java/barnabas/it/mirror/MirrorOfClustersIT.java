@@ -70,7 +70,7 @@ class MirrorOfClustersIT {
 
     @Test
     void theEntriesOfTheLastReleasesElectionsBecomeGaps() throws Exception {
-        Path release = Version.release("0.2.0").distribution();
+        Path release = Version.release(Version.NEWEST_RELEASE).distribution();
         try (Cluster source = Cluster.barnabas();
                 Cluster cluster = Cluster.barnabas(1, "-Xmx256m", List.of()).start()) {
             source.nodes().forEach(node -> source.broker(node.id()).from(release));

@@ -45,7 +45,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(900)
 class RollingUpgradeIT {
     private static final String OLDEST = "6219a62";
-    private static final String NEWEST = "0.2.0";
     private static final int LOG_SHOWN = 12_000;
 
     /** What happens to the brokers while clients work. */
@@ -55,13 +54,13 @@ class RollingUpgradeIT {
 
     static List<Version> olderReleases() throws Exception {
         return Version.releases().stream()
-                .filter(release -> !release.name().equals(NEWEST))
+                .filter(release -> !release.name().equals(Version.NEWEST_RELEASE))
                 .toList();
     }
 
     @Test
     void clientsNoticeNothingOfUpgradesFromTheNewestRelease() throws Exception {
-        upgradeDowngradeAndKill(Version.release(NEWEST));
+        upgradeDowngradeAndKill(Version.release(Version.NEWEST_RELEASE));
     }
 
     @ParameterizedTest
@@ -138,12 +137,16 @@ class RollingUpgradeIT {
             queues.assertRefused();
         }
         RegistryHttp registry = new RegistryHttp(cluster.broker(3).schemaRegistry());
+        if (oldLevel < FeatureLevel.SCHEMAS) {
         assertThat(registry.register("orders-value", "\"string\"")).satisfies(refused -> {
             assertThat(refused.errorCode()).isEqualTo(503);
             assertThat(refused.text()).contains("barnabas cluster finalize");
         });
+        }
+        if (oldLevel < FeatureLevel.MIRRORS) {
         assertThat(new TestMirror(cluster, "old").run("create", "--topics .*").err())
                 .contains("barnabas cluster finalize");
+        }
         Node last = cluster.node(3);
         assertThat(brokers.run(last, "cluster finalize").out())
                 .contains("The feature level is " + FeatureLevel.NEWEST + " now, and was " + oldLevel);

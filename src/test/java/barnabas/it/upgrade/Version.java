@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /** A release, or this build, and the distribution from which its brokers and its commands are started. */
 public record Version(String name, Path distribution) {
+    public static final String NEWEST_RELEASE = "0.3.0";
+
     /** This build. */
     static final Version NEW = new Version("this build", BrokerProcess.DISTRIBUTION.toAbsolutePath());
 

@@ -1,5 +1,6 @@
 package barnabas.management.balance;
 
+import barnabas.metadata.Clusters;
 import static barnabas.management.balance.SamplePlans.busy;
 import static barnabas.management.balance.SamplePlans.ids;
 import static barnabas.management.balance.SamplePlans.move;
@@ -48,7 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BalanceRouteTest extends ManagementTestBase {
     private static final BrokerId TWO = new BrokerId(2);
     private static final FakePlans PLANS = new FakePlans();
-    private static final MetadataImage BROKERS = MetadataImage.EMPTY
+    private static final MetadataImage BROKERS = Clusters.EMPTY
             .replay(new BrokerRegistered(new BrokerId(1), 1, new Uuid(0, 1), "127.0.0.1", 9092, null))
             .replay(new BrokerRegistered(TWO, 1, new Uuid(0, 2), "127.0.0.1", 9093, null));
 
@@ -63,7 +64,7 @@ class BalanceRouteTest extends ManagementTestBase {
 
     @BeforeEach
     void brokerTwoHasAPlan() {
-        node.metadata.publish(BROKERS.replay(new FeatureLevelRaised(FeatureLevel.BALANCING)));
+        node.metadata.publish(BROKERS);
         node.leaders.forget();
         node.leaders.leads(PartitionId.METADATA, 2, 1, 1, 2);
         node.plans.set(null);

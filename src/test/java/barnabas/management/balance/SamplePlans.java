@@ -1,5 +1,6 @@
 package barnabas.management.balance;
 
+import barnabas.metadata.Clusters;
 import barnabas.balance.BrokerStatus;
 import barnabas.balance.Move;
 import barnabas.balance.MoveProgress;
@@ -121,6 +122,6 @@ public final class SamplePlans {
     }
 
     public static BalanceViews.Balance view(Plan plan) {
-        return new PlanReader(plan, MetadataImage.EMPTY).read(10_000);
+        return new PlanReader(plan, Clusters.EMPTY).read(10_000);
     }
 }

@@ -1,5 +1,6 @@
 package barnabas.management.events;
 
+import barnabas.metadata.Clusters;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +47,7 @@ class EventsRouteTest extends ManagementTestBase {
         two = EventLog.open(dir.resolve("two"), 2, 1 << 20, InstantSource.system());
         node.responds(new BrokerId(1), EventResponder.NAME, responder(one));
         node.responds(new BrokerId(2), EventResponder.NAME, responder(two));
-        node.metadata.publish(MetadataImage.EMPTY.replay(
+        node.metadata.publish(Clusters.EMPTY.replay(
                 new BrokerRegistered(new BrokerId(2), 1, new Uuid(0, 2), "127.0.0.1", 9093, null)));
         node.leaders.online(2);
     }

@@ -1,5 +1,6 @@
 package barnabas.management.groups;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -62,7 +63,7 @@ class GroupSeekRouteTest {
     static void start() throws Exception {
         one = new TestNode("");
         two = new TestNode("");
-        MetadataImage image = MetadataImage.EMPTY
+        MetadataImage image = Clusters.EMPTY
                 .replay(new BrokerRegistered(ONE, 1, new Uuid(0, 1), "127.0.0.1", 9092, null))
                 .replay(new BrokerRegistered(TWO, 1, new Uuid(0, 2), "127.0.0.1", 9093, null))
                 .replay(new TopicCreated(GROUPS.topicId(), GROUPS.topic(), List.of(onTwo(0)), Map.of()))

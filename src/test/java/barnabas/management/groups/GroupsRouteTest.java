@@ -1,5 +1,6 @@
 package barnabas.management.groups;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.SerializationTestKit;
@@ -98,7 +99,7 @@ class GroupsRouteTest {
     @BeforeEach
     void start() throws Exception {
         node = new TestNode("");
-        node.metadata.publish(MetadataImage.EMPTY
+        node.metadata.publish(Clusters.EMPTY
                 .replay(new BrokerRegistered(ONE, 1, new Uuid(0, 1), "127.0.0.1", 9092, null))
                 .replay(new BrokerRegistered(TWO, 1, new Uuid(0, 2), "127.0.0.1", 9093, null))
                 .replay(new TopicCreated(OFFSETS, "__consumer_offsets", List.of(on(0, ONE), on(1, TWO)), Map.of()))

@@ -1,5 +1,6 @@
 package barnabas.management.groups;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.MetadataCache;
@@ -31,8 +32,8 @@ class SharesReaderTest {
 
     @Test
     void aScrapeAsksForFewGroupsAtATimeAndEndsWithAll() {
-        MetadataCache metadata = new MetadataCache();
-        metadata.publish(MetadataImage.EMPTY.replay(new MetadataRecord.TopicCreated(
+        MetadataCache metadata = Clusters.newCache();
+        metadata.publish(Clusters.EMPTY.replay(new MetadataRecord.TopicCreated(
                 MAILS.topicId(), "mails", List.of(new PartitionImage(0, List.of(new BrokerId(1)))), Map.of())));
         FakeShareLeaders leaders = new FakeShareLeaders();
         leaders.statuses.put(MAILS, new ShareStatus(2, 7, -1, null, null, null, List.of()));

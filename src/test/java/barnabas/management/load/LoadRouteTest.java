@@ -1,5 +1,6 @@
 package barnabas.management.load;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.SerializationTestKit;
@@ -55,7 +56,7 @@ class LoadRouteTest {
     static void start() throws Exception {
         node = new TestNode("");
         List<PartitionImage> partitions = List.of(onBoth(0), onBoth(1));
-        node.metadata.publish(MetadataImage.EMPTY
+        node.metadata.publish(Clusters.EMPTY
                 .replay(new BrokerRegistered(ONE, 1, new Uuid(0, 1), "127.0.0.1", 9092, null))
                 .replay(new BrokerRegistered(TWO, 1, new Uuid(0, 2), "127.0.0.1", 9093, null))
                 .replay(new TopicCreated(WHOLE.topicId(), "orders", partitions, Map.of())));

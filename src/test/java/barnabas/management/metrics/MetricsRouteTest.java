@@ -1,5 +1,6 @@
 package barnabas.management.metrics;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.management.FixedReplica;
@@ -40,7 +41,7 @@ class MetricsRouteTest extends ManagementTestBase {
     /** Broker 2 is offline. This broker leads the first partition and follows in the second one. */
     @BeforeEach
     void twoPartitions() {
-        MetadataImage image = MetadataImage.EMPTY;
+        MetadataImage image = Clusters.EMPTY;
         for (MetadataRecord record : List.of(
                 new BrokerRegistered(ONE, 5, new Uuid(0, 1), "one.example", 9092, null),
                 new BrokerRegistered(TWO, 5, new Uuid(0, 2), "two.example", 9093, null),
@@ -198,7 +199,7 @@ class MetricsRouteTest extends ManagementTestBase {
 
     private static void tenThousandPartitions() {
         MetadataImage image =
-                MetadataImage.EMPTY.replay(new BrokerRegistered(ONE, 5, new Uuid(0, 1), "one.example", 9092, null));
+                Clusters.EMPTY.replay(new BrokerRegistered(ONE, 5, new Uuid(0, 1), "one.example", 9092, null));
         List<PartitionImage> partitions = IntStream.range(0, 100)
                 .mapToObj(partition -> new PartitionImage(partition, List.of(ONE)))
                 .toList();

@@ -1,5 +1,6 @@
 package barnabas.management.topics;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.controller.ControllerApi;
@@ -36,7 +37,7 @@ class TopicChangesTest extends ManagementTestBase {
 
     @BeforeEach
     void recordRequestsToTheController() {
-        node.metadata.publish(MetadataImage.EMPTY.replay(new TopicCreated(
+        node.metadata.publish(Clusters.EMPTY.replay(new TopicCreated(
                 ORDERS, "orders", List.of(new PartitionImage(0, List.of(new BrokerId(1)))), Map.of())));
         node.controller = (ControllerApi) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ControllerApi.class}, (proxy, method, arguments) -> {

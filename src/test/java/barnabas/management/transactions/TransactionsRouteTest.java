@@ -1,5 +1,6 @@
 package barnabas.management.transactions;
 
+import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.SerializationTestKit;
@@ -54,7 +55,7 @@ class TransactionsRouteTest {
     private static final Uuid STATE = new Uuid(1, 1);
     private static final Uuid ORDERS = new Uuid(2, 2);
     private static final PartitionId COORDINATED = new PartitionId("__transaction_state", 0, STATE);
-    private static final MetadataImage IMAGE = MetadataImage.EMPTY
+    private static final MetadataImage IMAGE = Clusters.EMPTY
             .replay(new BrokerRegistered(ONE, 1, new Uuid(0, 1), "127.0.0.1", 9092, null))
             .replay(new BrokerRegistered(TWO, 1, new Uuid(0, 2), "127.0.0.1", 9093, null))
             .replay(new TopicCreated(STATE, "__transaction_state", List.of(on(0, ONE), on(1, TWO)), Map.of()))

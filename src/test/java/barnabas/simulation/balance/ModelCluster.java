@@ -1,5 +1,6 @@
 package barnabas.simulation.balance;
 
+import barnabas.metadata.Clusters;
 import barnabas.balance.CopyReport;
 import barnabas.balance.Observation;
 import barnabas.balance.Usage;
@@ -48,7 +49,7 @@ final class ModelCluster {
 
     final Map<BrokerId, ModelBroker> brokers = new TreeMap<>();
     final Map<PartitionId, ModelPartition> partitions = new LinkedHashMap<>();
-    MetadataImage image = MetadataImage.EMPTY.replay(new FeatureLevelRaised(FeatureLevel.NEWEST));
+    MetadataImage image = Clusters.EMPTY;
     long nowMs;
 
     /** When a broker last joined, went offline or came back. One that flaps does not count. */
