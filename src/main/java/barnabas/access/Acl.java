@@ -13,7 +13,7 @@ import org.apache.kafka.common.resource.ResourceType;
  *
  * @param pattern whether {@code name} is a whole name or the beginning of names
  * @param principal such as {@code User:alice}, or {@code User:*} for everybody
- * @param host an address, or {@code *} for any
+ * @param host see {@link AclHosts}
  */
 public record Acl(
         ResourceType type,

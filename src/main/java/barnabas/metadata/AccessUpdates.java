@@ -1,5 +1,7 @@
 package barnabas.metadata;
 
+import barnabas.model.FeatureLevel;
+import barnabas.access.AclHosts;
 import barnabas.access.Acl;
 import barnabas.access.Credentials;
 import barnabas.access.Permissions;
@@ -62,6 +64,7 @@ public final class AccessUpdates {
         }
         if (change instanceof AccessChange.CreateAcl create) {
             Outcome valid = validate(create.acl());
+            valid = valid.succeeded() ? validateHost(create.acl()) : valid;
             if (valid.succeeded() && !image.acls().all().contains(create.acl())) {
                 record(new AclCreated(create.acl()));
             }
@@ -143,6 +146,18 @@ public final class AccessUpdates {
         return acl.principal().indexOf(':') > 0
                 ? Outcome.DONE
                 : invalid("The principal '" + acl.principal() + "' lacks its type: write User:NAME.");
+    }
+
+    /** Kafka stores the name of a host, which never matches. That is harmless only in an ALLOW. */
+    private Outcome validateHost(Acl acl) {
+        boolean isRange = AclHosts.isRange(acl.host());
+        String fault = AclHosts.whyNeverMatches(acl.host());
+        if (fault != null && (isRange || acl.permission() == AclPermissionType.DENY)) {
+            return invalid(fault);
+        }
+        return isRange
+                ? FeatureLevelChange.require(image, FeatureLevel.HOST_RANGES, "A range of addresses")
+                : Outcome.DONE;
     }
 
     private static Outcome invalid(String message) {

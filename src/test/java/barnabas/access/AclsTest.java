@@ -1,5 +1,8 @@
 package barnabas.access;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
@@ -50,6 +53,36 @@ class AclsTest {
     private static boolean allowed(Acls acls, String user, AclOperation operation, String topic) throws Exception {
         return acls.decide(client(user, "10.0.0.1"), operation, ResourceType.TOPIC, topic)
                 .allowed();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.0/8,   127.0.0.1,       true",
+        "127.0.0.0/8,   128.0.0.0,       false",
+        "10.1.2.0/24,   10.1.2.0,        true",
+        "10.1.2.0/24,   10.1.2.255,      true",
+        "10.1.2.77/23,  10.1.3.1,        true",
+        "10.1.2.3/32,   10.1.2.3,        true",
+        "10.1.2.3/32,   10.1.2.4,        false",
+        "0.0.0.0/0,     203.0.113.9,     true",
+        "0.0.0.0/0,     ::1,             false",
+        "10.0.0.0/8,    ::ffff:10.0.0.7, true",
+        "2001:db8::/32, 2001:db8:ff::1,  true",
+        "2001:db8::/32, 2001:db9::1,     false",
+        "fe80::/10,     fe80::1%1,       true",
+        "::/0,          10.0.0.1,        false",
+        "10.0.0.0/33,   10.0.0.0,        false"
+    })
+    void aRangeAllowsAndDeniesTheAddressesInIt(String range, String address, boolean inRange) throws Exception {
+        Function<AclPermissionType, Acl> ofRange = permission -> new Acl(
+                ResourceType.TOPIC, PatternType.LITERAL, "orders", "User:anna", range, AclOperation.READ, permission);
+        Acls allowing = acls(ofRange.apply(AclPermissionType.ALLOW));
+        Acls denying = acls(allow("anna", AclOperation.READ, "orders"), ofRange.apply(AclPermissionType.DENY));
+        Client anna = client("anna", address);
+
+        assertThat(allowing.decide(anna, AclOperation.READ, ResourceType.TOPIC, "orders").allowed()).isEqualTo(inRange);
+        assertThat(allowing.allowsOnAny(anna, AclOperation.READ, ResourceType.TOPIC)).isEqualTo(inRange);
+        assertThat(denying.decide(anna, AclOperation.READ, ResourceType.TOPIC, "orders").allowed()).isNotEqualTo(inRange);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package barnabas.cli.access;
 
+import barnabas.access.AclHosts;
 import barnabas.access.IpAddresses;
 import barnabas.cli.common.CommandFailure;
 import java.net.InetAddress;
@@ -39,17 +40,16 @@ final class AccessNames {
         if (text.equals(ANY)) {
             return text;
         }
-        // What follows % names a network interface of the broker, which this machine need not have.
-        int zone = text.contains(":") && text.contains("%") ? text.indexOf('%') : text.length();
-        InetAddress address = IpAddresses.parse(text.substring(0, zone));
+        String plain = AclHosts.withoutZone(text);
+        InetAddress address = IpAddresses.parse(plain);
         if (address == null) {
-            throw CommandFailure.usage(option + " '" + text + "' can never match, because brokers know no names or"
+            throw CommandFailure.usage(option + " '" + text + "' can never match, because quotas know no names or"
                     + " ranges of hosts: give one IP address, such as 127.0.0.1.");
         }
-        return address.getHostAddress() + text.substring(zone);
+        return address.getHostAddress() + text.substring(plain.length());
     }
 
-    /**
+/**
      * The topics in a text, which commas separate.
      *
      * @throws CommandFailure (usage) if no topic can have one of the names, or begin with it

@@ -1,5 +1,6 @@
 package barnabas.cli.access;
 
+import barnabas.access.AclHosts;
 import barnabas.cli.common.CommandFailure;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -31,7 +32,7 @@ final class AclOptions {
     @Option(
             names = "--host",
             paramLabel = "ADDRESS",
-            description = "The IP address of the user's machine (default: any)")
+            description = "The IP address of the user's machine, or a range such as 10.0.0.0/8 (default: any)")
     private String host = ANY;
 
     @Option(names = "--topic", paramLabel = "NAME", description = "A topic, or several separated by commas; * for all")
@@ -76,12 +77,11 @@ final class AclOptions {
      * @throws CommandFailure (usage) if one of them could never match
      */
     List<AclBinding> bindings() {
-        String address = AccessNames.address("--host", host);
-        // Brokers understand every form of an IPv6 address in an ACL, and the usual one is the shortest.
-        return bindings(new Names(
-                AccessNames.user(user),
-                host.contains(":") ? host : address,
-                topics.stream()
+        String fault = AclHosts.whyNeverMatches(host);
+        if (fault != null) {
+            throw CommandFailure.usage(fault);
+        }
+        return bindings(new Names(AccessNames.user(user), host, topics.stream()
                         .flatMap(text -> AccessNames.topics(text).stream())
                         .toList()));
     }

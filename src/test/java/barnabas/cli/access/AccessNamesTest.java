@@ -75,6 +75,14 @@ class AccessNamesTest {
     }
 
     @Test
+    void aHostCanBeARange() {
+        run("acl create --user kim --topic a --operation read --deny --host 10.0.0.0/8").succeeded();
+        run("acl create --user kim --topic b --operation read --host 2001:db8::/32").succeeded();
+
+        assertThat(acls()).containsExactly("User:kim 10.0.0.0/8 a", "User:kim 2001:db8::/32 b");
+    }
+
+    @Test
     void aPrincipalAndAListOfTopicsAreUnderstood() {
         String options = " --user User:kim --topic a,b --host ::1 --operation read";
 
@@ -92,7 +100,7 @@ class AccessNamesTest {
                     --operation read --topic a;b                    | a topic's name has
                     --operation read --topic a,                     | a topic's name has
                     --operation read --topic a --host localhost     | give one IP address
-                    --operation read --topic a --host 127.0.0.0/8   | give one IP address
+                    --operation read --topic a --host 127.0.0.0/33  | or a range such as
                     --producer --group g                            | --producer makes no ACL for --group
                     --deny --producer --topic a --cluster           | --producer makes no ACL for --cluster
                     """)
