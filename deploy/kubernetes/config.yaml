@@ -10,7 +10,8 @@ data:
         host = "0.0.0.0"
         port = 9092
         advertised-host = ${BARNABAS_CLUSTER_HOST}
-        # For clients outside of Kubernetes, give each pod an address, and add a listener with this address:
+        # For clients outside of Kubernetes, give each pod an address, open the port in networkpolicy.yaml,
+        # and add a listener with this address:
         #   listeners.outside { host = "0.0.0.0", port = 9094, advertised-host = ..., advertised-port = ... }
       }
       management.port = 8558
@@ -33,7 +34,7 @@ data:
         voters = [1, 2, 3]
       }
       replication { port = 25521, bind-host = "0.0.0.0" }
-      # Every pod of the Kubernetes cluster can reach these ports, unless a NetworkPolicy prevents it. To admit only
+      # Every pod can reach the Kafka port. networkpolicy.yaml keeps them from the ports between brokers. To admit only
       # brokers and clients with certificates, set barnabas.tls and remove the two lines with "insecure".
       kafka.insecure = true
       cluster.insecure = true

@@ -6,6 +6,7 @@ kind: Kustomization
 resources:
   - config.yaml
   - services.yaml
+  - networkpolicy.yaml
   - poddisruptionbudget.yaml
   - statefulset.yaml
 # Push the image of deploy/docker/Dockerfile to a registry that your nodes can reach, and name it here.

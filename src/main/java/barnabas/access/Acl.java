@@ -7,6 +7,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
  * One rule, as Apache Kafka defines it.
@@ -23,6 +24,13 @@ public record Acl(
         String host,
         AclOperation operation,
         AclPermissionType permission) {
+
+    /** A rule with this principal applies to everybody. */
+    private static final String EVERYBODY = KafkaPrincipal.USER_TYPE + ":*";
+
+    boolean isFor(KafkaPrincipal user) {
+        return principal.equals(EVERYBODY) || principal.equals(user.toString());
+    }
 
     /** The form that filters compare. */
     public AclBinding binding() {

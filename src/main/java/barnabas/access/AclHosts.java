@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The host of an ACL: {@code *}, an IP address, or a range of them such as {@code 10.0.0.0/8} (KIP-1276). */
 public final class AclHosts {
-    private static final String ANY = "*";
+    static final String ANY = "*";
 
     private AclHosts() {}
 
@@ -29,7 +29,8 @@ public final class AclHosts {
                 isRange(host) ? isValidRange(host) : host.equals(ANY) || IpAddresses.parse(withoutZone(host)) != null;
         return isValid
                 ? null
-                : "The host '" + host + "' can never match, because brokers know no names of hosts: give one IP address,"
+                : "The host '" + host
+                        + "' can never match, because brokers know no names of hosts: give one IP address,"
                         + " or a range such as 10.0.0.0/8 or 2001:db8::/32.";
     }
 

@@ -10,6 +10,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
@@ -112,6 +113,18 @@ public final class Acls {
                         && (covers(rule.operation(), operation) || implies(rule.operation(), operation))
                         && client.matches(rule));
         return new Verdict(permission != null, permission, !rules.isEmpty() || this == NOT_LOADED);
+    }
+
+    /** Whether a rule allows the operation for any host, and none denies it for all. */
+    boolean allowsFromSomeHost(KafkaPrincipal principal, AclOperation operation, ResourceType type, String name) {
+        List<PSet<Acl>> rules = rulesFor(type, name);
+        Predicate<Acl> applies = rule -> rule.isFor(principal) && covers(rule.operation(), operation);
+        return find(rules, applies.and(rule -> rule.permission() == AclPermissionType.ALLOW)) != null
+                && find(
+                                rules,
+                                applies.and(rule -> rule.permission() == AclPermissionType.DENY
+                                        && rule.host().equals(AclHosts.ANY)))
+                        == null;
     }
 
     private static @Nullable Acl find(List<PSet<Acl>> rules, Predicate<Acl> wanted) {

@@ -2,6 +2,9 @@ package barnabas.access;
 
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,22 @@ public record Authorizer(Mode mode, Set<String> superUsers, boolean allowIfNoAcl
 
     public Authorizer {
         superUsers = Set.copyOf(superUsers);
+    }
+
+    /**
+     * Whether a client without a login may be able to create users, from whatever address. With {@link #allowIfNoAcl},
+     * the ACLs do not count, because such a client could have created its user first, and then the ACLs.
+     */
+    public boolean mayLetAnonymousCreateUsers() {
+        return mode != Mode.ON
+                || allowIfNoAcl
+                || superUsers.contains(KafkaPrincipal.ANONYMOUS.toString())
+                || acls.get()
+                        .allowsFromSomeHost(
+                                KafkaPrincipal.ANONYMOUS,
+                                AclOperation.ALTER,
+                                ResourceType.CLUSTER,
+                                Permissions.CLUSTER);
     }
 
     boolean isSuperUser(Client client) {

@@ -9,11 +9,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * @param principal such as {@code User:alice}
  */
 public record Client(KafkaPrincipal principal, InetAddress address) {
-    /** A rule with this principal applies to everybody. */
-    private static final String EVERYBODY = KafkaPrincipal.USER_TYPE + ":*";
-
     boolean matches(Acl acl) {
-        return (acl.principal().equals(EVERYBODY) || acl.principal().equals(principal.toString()))
-                && AclHosts.matches(acl.host(), address);
+        return acl.isFor(principal) && AclHosts.matches(acl.host(), address);
     }
 }

@@ -38,8 +38,13 @@ public final class KnownUsers {
     }
 
     private @Nullable ScramCredential known(ScramMechanism mechanism, String user) {
-        Users of = configured.names().contains(user) ? configured : stored.get();
+        Users of = isConfigured(user) ? configured : stored.get();
         return of.credentials(user).get(mechanism);
+    }
+
+    /** Whether the user is one of the configuration file, which no request can change. */
+    public boolean isConfigured(String user) {
+        return configured.names().contains(user);
     }
 
     /** Whether this is the user's password. Takes milliseconds, unless {@link #isRecent}. */

@@ -28,7 +28,7 @@ public final class ManagementRows {
 
     public static final Setting<Boolean> INSECURE = ROWS.bool("management.insecure", false)
             .variable("BARNABAS_MANAGEMENT_INSECURE")
-            .doc("Allows an address that others can reach without a password or a certificate.");
+            .doc("Lets everybody who can reach the port do everything, unless it has a password.");
 
     public static final Setting<String> CERTIFICATE = ROWS.text("management.tls.certificate", "")
             .variable("BARNABAS_MANAGEMENT_TLS_CERTIFICATE")

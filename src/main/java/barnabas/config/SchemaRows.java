@@ -19,7 +19,8 @@ public final class SchemaRows {
 
     public static final Setting<Boolean> INSECURE = ROWS.bool("schemas.insecure", false)
             .variable("BARNABAS_SCHEMAS_INSECURE")
-            .doc("Allows an address that others can reach without a password or a certificate.");
+            .doc(
+                    "Lets everybody who can reach the registry do everything, unless the management port asks for a login.");
 
     public static final Setting<Long> BYTES = ROWS.bytes("schemas.bytes", 0)
             .limits(Limits.atLeast(0L))

@@ -1,8 +1,7 @@
 package barnabas.metadata;
 
-import barnabas.model.FeatureLevel;
-import barnabas.access.AclHosts;
 import barnabas.access.Acl;
+import barnabas.access.AclHosts;
 import barnabas.access.Credentials;
 import barnabas.access.Permissions;
 import barnabas.metadata.MetadataRecord.AclCreated;
@@ -11,6 +10,7 @@ import barnabas.metadata.MetadataRecord.DecoySecretChosen;
 import barnabas.metadata.MetadataRecord.QuotasChanged;
 import barnabas.metadata.MetadataRecord.UserCredentialDeleted;
 import barnabas.metadata.MetadataRecord.UserCredentialSet;
+import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
 import barnabas.model.Secret;
 import java.util.ArrayList;

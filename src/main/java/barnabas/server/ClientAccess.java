@@ -11,6 +11,7 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.events.Events;
 import barnabas.events.Requester;
+import barnabas.management.access.Visitors;
 import barnabas.metadata.MetadataImage;
 import barnabas.quota.Usage;
 import barnabas.server.config.NodeConfig;
@@ -36,6 +37,20 @@ record ClientAccess(KnownUsers users, Authorizer authorizer, Usage usage) {
                         (client, request, wanted, because, refused) ->
                                 report(events, client, request, wanted, reason(acls.get(), because), refused)),
                 new Usage(() -> image.get().quotas()));
+    }
+
+    /** The same users on the ports for HTTP. */
+    Visitors visitors(NodeConfig config, Events events) {
+        // On a port without a password, a login gives nothing that the same user could not get on a Kafka port.
+        boolean isAtRisk = config.access().identifiesClients() && config.hasListenerWithoutLogin();
+        return new Visitors(
+                users,
+                authorizer,
+                config.security().names(),
+                config.brokerCertificates(),
+                events,
+                config.security().tokens(),
+                () -> isAtRisk && authorizer.mayLetAnonymousCreateUsers());
     }
 
     /** The management port is open before the broker has its metadata, for as long as the cluster has no majority. */

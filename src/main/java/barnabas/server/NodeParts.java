@@ -152,13 +152,7 @@ final class NodeParts {
         this.queues = new NodeQueues(core, coordinators.groups(), coldReads);
         this.tiering = new NodeTiering(core);
         this.balancing = new NodeBalancing(core, this::coordinatedTopics);
-        Visitors visitors = new Visitors(
-                access.users(),
-                access.authorizer(),
-                config.security().names(),
-                config.brokerCertificates(),
-                storage.events(),
-                config.security().tokens());
+        Visitors visitors = access.visitors(config, storage.events());
         NodeSchemas schemas = new NodeSchemas(core, visitors);
         NodeMirrors mirrors = new NodeMirrors(core, coordinators.groups());
         this.capabilities = List.of(

@@ -70,6 +70,7 @@ record NodeSchemas(BrokerCore core, Visitors visitors, RegistryApi registry) imp
                 config.access().user(),
                 config.access().password(),
                 config.access().certificates(),
+                config.schemas().insecure(),
                 true);
         var settings = new HttpPort.Settings("schemas", address.host(), address.port(), access, visitors, config.tls());
         var routes = new RegistryRoutes(core.system(), registry, core.metadata().auditLog());

@@ -1,8 +1,5 @@
 package barnabas.access;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
@@ -10,12 +7,15 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AclsTest {
     private static Acl acl(AclPermissionType permission, String user, AclOperation operation, String topic) {
@@ -80,9 +80,14 @@ class AclsTest {
         Acls denying = acls(allow("anna", AclOperation.READ, "orders"), ofRange.apply(AclPermissionType.DENY));
         Client anna = client("anna", address);
 
-        assertThat(allowing.decide(anna, AclOperation.READ, ResourceType.TOPIC, "orders").allowed()).isEqualTo(inRange);
-        assertThat(allowing.allowsOnAny(anna, AclOperation.READ, ResourceType.TOPIC)).isEqualTo(inRange);
-        assertThat(denying.decide(anna, AclOperation.READ, ResourceType.TOPIC, "orders").allowed()).isNotEqualTo(inRange);
+        assertThat(allowing.decide(anna, AclOperation.READ, ResourceType.TOPIC, "orders")
+                        .allowed())
+                .isEqualTo(inRange);
+        assertThat(allowing.allowsOnAny(anna, AclOperation.READ, ResourceType.TOPIC))
+                .isEqualTo(inRange);
+        assertThat(denying.decide(anna, AclOperation.READ, ResourceType.TOPIC, "orders")
+                        .allowed())
+                .isNotEqualTo(inRange);
     }
 
     @Test

@@ -55,7 +55,9 @@ class IpAddressesTest {
             Client client = new Client(KafkaPrincipal.ANONYMOUS, address);
             System.out.println("resolved="
                     + NAMES.stream()
-                            .filter(name -> client.matches(from(name)) || client.matches(from(name + "/0")) || IpAddresses.parse(name) != null)
+                            .filter(name -> client.matches(from(name))
+                                    || client.matches(from(name + "/0"))
+                                    || IpAddresses.parse(name) != null)
                             .toList());
             if (InetAddress.getByName(NAMES.get(0)).equals(address)) {
                 System.out.println("the file is used");

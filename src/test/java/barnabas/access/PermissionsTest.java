@@ -16,6 +16,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PermissionsTest {
     private static final Acl READ_ORDERS = new Acl(
@@ -40,6 +42,35 @@ class PermissionsTest {
                         audited.add(request + " " + wanted.operation() + " " + wanted.name() + " " + refused));
         return new Permissions(
                 authorizer, new Client(new KafkaPrincipal("User", user), InetAddress.getLoopbackAddress()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ON,      false, User:admin,     ,               false",
+        "OFF,     false, User:admin,     ,               true",
+        "OBSERVE, false, User:admin,     ,               true",
+        "ON,      true,  User:admin,     User:admin,     true",
+        "ON,      false, User:ANONYMOUS, ,               true",
+        "ON,      false, User:admin,     User:anna,      false",
+        "ON,      false, User:admin,     User:ANONYMOUS, true",
+        "ON,      false, User:admin,     User:*,         true"
+    })
+    void whetherAClientWithoutALoginMayCreateUsers(
+            Authorizer.Mode mode, boolean allowIfNoAcl, String superUser, String mayAlter, boolean expected) {
+        Acls rules = mayAlter == null
+                ? Acls.NONE
+                : Acls.NONE.with(new Acl(
+                        ResourceType.CLUSTER,
+                        PatternType.LITERAL,
+                        Permissions.CLUSTER,
+                        mayAlter,
+                        "10.0.0.0/8",
+                        AclOperation.ALL,
+                        AclPermissionType.ALLOW));
+
+        assertThat(new Authorizer(mode, Set.of(superUser), allowIfNoAcl, () -> rules, Authorizer.OFF.audit())
+                        .mayLetAnonymousCreateUsers())
+                .isEqualTo(expected);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package barnabas.broker;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -9,14 +8,13 @@ import akka.actor.typed.ActorRef;
 import barnabas.config.TopicConfigs;
 import barnabas.consensus.Membership;
 import barnabas.consensus.ReplicaId;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MetadataRecord.BrokerConfigChanged;
 import barnabas.metadata.MetadataRecord.TopicConfigChanged;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
-import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicIdPartition;
 import barnabas.partition.ReplicaCommand;

@@ -1,12 +1,12 @@
 package barnabas.broker;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
+import barnabas.metadata.Clusters;
 import barnabas.model.BrokerId;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package barnabas.broker;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.consensus.Membership;
 import barnabas.consensus.ReplicaId;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;

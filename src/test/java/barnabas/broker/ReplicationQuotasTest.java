@@ -1,9 +1,8 @@
 package barnabas.broker;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MetadataRecord.BrokerConfigChanged;
 import barnabas.metadata.MetadataRecord.TopicCreated;
@@ -11,7 +10,6 @@ import barnabas.metadata.MoveReason;
 import barnabas.metadata.PartitionImage;
 import barnabas.metrics.ByteMeter;
 import barnabas.model.BrokerId;
-import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.partition.FeedThrottle;
 import barnabas.partition.MemoryReplica;

@@ -1,12 +1,12 @@
 package barnabas.coordinator;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import barnabas.broker.CoordinatorStarts;
 import barnabas.coordinator.Counters.Count;
 import barnabas.coordinator.Counters.Increment;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;

@@ -55,8 +55,31 @@ class KubernetesTest {
                         "ConfigMap/barnabas",
                         "Service/barnabas-headless",
                         "Service/barnabas",
+                        "NetworkPolicy/barnabas",
                         "PodDisruptionBudget/barnabas",
                         "StatefulSet/barnabas");
+    }
+
+    @Test
+    void onlyBrokersReachThePortsBetweenBrokers() {
+        Yaml policy = object("NetworkPolicy/barnabas").at("spec");
+        Object brokers =
+                object("StatefulSet/barnabas").at("spec/selector/matchLabels").value();
+        List<Yaml> rules = policy.at("ingress").list();
+
+        assertThat(policy.at("podSelector/matchLabels").value()).isEqualTo(brokers);
+        assertThat(rules).hasSize(2);
+        assertThat(rules.get(0).at("from").value())
+                .isEqualTo(List.of(Map.of("podSelector", Map.of("matchLabels", brokers))));
+        assertThat(rules.get(0).at("ports").value()).isEqualTo(portsNamed("cluster", "replication"));
+        assertThat(rules.get(1).value()).isEqualTo(Map.of("ports", portsNamed("kafka", "management")));
+    }
+
+    private static List<Map<String, Object>> portsNamed(String... names) {
+        return container.at("ports").list().stream()
+                .filter(port -> List.of(names).contains(port.at("name").text()))
+                .map(port -> Map.of("port", port.at("containerPort").value()))
+                .toList();
     }
 
     /** They would set BARNABAS_MANAGEMENT_PORT=tcp://10.0.0.7:8558 for a Service called barnabas-management. */

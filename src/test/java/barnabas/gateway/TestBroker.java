@@ -1,6 +1,5 @@
 package barnabas.gateway;
 
-import barnabas.metadata.Clusters;
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.ProduceGate;
@@ -16,6 +15,7 @@ import barnabas.gateway.data.PartitionLookup;
 import barnabas.gateway.data.ProduceHandler;
 import barnabas.gateway.data.ReadReplicas;
 import barnabas.metadata.BrokerImage.Place;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;

@@ -82,7 +82,6 @@ class HiddenNamesIT {
     static void useOpenAndHiddenNames() throws Exception {
         try (Admin admin = clients.admin();
                 RawClient client = new RawClient(broker.kafkaPort())) {
-            Users.enable(admin);
             Users.setPassword(admin, "anna", "pears pears", ScramMechanism.SCRAM_SHA_256);
             admin.createAcls(List.of(
                             allow(ResourceType.TOPIC, "a-open", AclOperation.ALL),

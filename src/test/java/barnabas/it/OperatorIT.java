@@ -70,7 +70,6 @@ class OperatorIT {
     static void fill() throws Exception {
         try (Admin admin = clients.admin();
                 Producer<byte[], byte[]> producer = clients.producer(Map.of("transactional.id", "t"))) {
-            Users.enable(admin);
             Users.setPassword(admin, "kim", "pears", ScramMechanism.SCRAM_SHA_512);
             clients.createTopic("orders", 2, 1, Map.of());
             producer.initTransactions();

@@ -56,7 +56,6 @@ class SaslIT {
     @BeforeAll
     static void createAnna() throws Exception {
         try (Admin admin = clients.admin(login("SCRAM-SHA-512", "admin", "apples"))) {
-            Users.enable(admin);
             setPassword(admin, "anna", "pears");
             admin.createTopics(List.of(
                             new NewTopic("orders", 1, (short) 1),

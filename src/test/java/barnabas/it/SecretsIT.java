@@ -158,7 +158,6 @@ class SecretsIT {
 
     private static void changeUsersAndConfigs() throws Exception {
         try (Admin admin = Clients.of(broker).admin(login("admin", ADMIN))) {
-            Users.enable(admin);
             Users.setPassword(admin, "anna", ANNA, ScramMechanism.SCRAM_SHA_512);
             ConfigResource one = new ConfigResource(ConfigResource.Type.BROKER, "1");
             ConfigResource all = new ConfigResource(ConfigResource.Type.BROKER, "");

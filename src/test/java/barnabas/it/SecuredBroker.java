@@ -107,7 +107,6 @@ final class SecuredBroker implements BeforeAllCallback, AfterAllCallback, AfterT
         broker.start();
         Login login = new Login("SASL_SSL", "SCRAM-SHA-512");
         admin = clients(login).admin(settingsOfAdmin(login));
-        Users.enable(admin);
         setPassword(USER, PASSWORD);
     }
 

@@ -1,17 +1,15 @@
 package barnabas.it;
 
 import barnabas.access.Credentials;
-import barnabas.model.FeatureLevel;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
 
 /** Creates users, as an administrator does. */
 public final class Users {
@@ -25,12 +23,14 @@ public final class Users {
         return "security { users { admin = \"SCRAM-SHA-512=" + hash + "\" }, super-users = [\"User:admin\"] }";
     }
 
-    /** Raises the cluster's feature level. Before that, it can store no users. */
-    public static void enable(Admin admin) throws Exception {
-        FeatureUpdate newest = new FeatureUpdate((short) FeatureLevel.NEWEST, FeatureUpdate.UpgradeType.UPGRADE);
-        admin.updateFeatures(Map.of(FeatureLevel.NAME, newest), new UpdateFeaturesOptions())
-                .all()
-                .get(20, TimeUnit.SECONDS);
+    /** The settings of a client that logs in with SCRAM-SHA-512, without TLS. */
+    public static Map<String, Object> login(String user, String password) {
+        return Map.of(
+                "security.protocol", "SASL_PLAINTEXT",
+                "sasl.mechanism", "SCRAM-SHA-512",
+                "sasl.jaas.config",
+                        ScramLoginModule.class.getName() + " required username=\"" + user + "\" password=\"" + password
+                                + "\";");
     }
 
     /** Creates a user or changes its password. */

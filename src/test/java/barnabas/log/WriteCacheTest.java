@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.cache.WriteCache;
 import barnabas.log.flush.TokenFile;
-import barnabas.model.FeatureLevel;
 import barnabas.records.WireBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package barnabas.management;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.Behavior;
@@ -9,7 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import barnabas.management.access.Access;
 import barnabas.management.groups.GroupViews;
 import barnabas.management.groups.GroupsResponder;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;

@@ -1,6 +1,5 @@
 package barnabas.management;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -13,6 +12,7 @@ import barnabas.events.EventLog;
 import barnabas.management.events.EventResponder;
 import barnabas.management.groups.GroupViews;
 import barnabas.management.groups.GroupsResponder;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;

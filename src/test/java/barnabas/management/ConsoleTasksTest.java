@@ -13,7 +13,6 @@ import barnabas.metadata.ConfigChanges;
 import barnabas.metadata.ConfigUpdates;
 import barnabas.metadata.Decision;
 import barnabas.metadata.MetadataRecord;
-import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
 import barnabas.quota.QuotaEntity;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -20,8 +20,6 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.group.GroupRequest;
 import barnabas.management.balance.SamplePlans;
-import barnabas.metadata.MetadataRecord;
-import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;

@@ -74,7 +74,8 @@ class RoutePermissionsTest {
                 CertificateNames.DEFAULT,
                 null,
                 Events.NONE,
-                null);
+                null,
+                () -> false);
         server = node.start(new Access("admin", "no one knows", true), 0);
     }
 

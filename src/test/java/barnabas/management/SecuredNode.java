@@ -120,7 +120,8 @@ public final class SecuredNode implements AutoCloseable {
                 null,
                 node.refusals::add,
                 BearerTokens.of(new OAuthRules(
-                        keys.toUri(), SigningKeys.ISSUER, SigningKeys.AUDIENCE, List.of("ES256"), "sub")));
+                        keys.toUri(), SigningKeys.ISSUER, SigningKeys.AUDIENCE, List.of("ES256"), "sub")),
+                () -> false);
         server = node.start(new Access("admin", "no one knows", true), 0);
     }
 

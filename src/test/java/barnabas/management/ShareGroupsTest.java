@@ -5,7 +5,6 @@ import static barnabas.management.SecuredNode.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.metadata.MetadataRecord;
-import barnabas.model.FeatureLevel;
 import barnabas.model.ShareStatus;
 import barnabas.model.ShareStatus.Records;
 import barnabas.model.TopicIdPartition;

@@ -1,6 +1,5 @@
 package barnabas.management;
 
-import barnabas.metadata.Clusters;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import akka.actor.typed.ActorRef;
@@ -54,6 +53,7 @@ import barnabas.management.schemas.SchemasApi;
 import barnabas.management.tiering.TieringApi;
 import barnabas.management.topics.TopicsApi;
 import barnabas.management.transactions.TransactionsApi;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.TopicDefaults;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
@@ -261,7 +261,8 @@ public final class TestNode implements AutoCloseable {
             CertificateNames.DEFAULT,
             null,
             refusals::add,
-            null);
+            null,
+            () -> false);
 
     public ManagementServer start(int port) throws Exception {
         return start(Access.OPEN, port);

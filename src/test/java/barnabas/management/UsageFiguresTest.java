@@ -1,15 +1,14 @@
 package barnabas.management;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.balance.Usage;
 import barnabas.balance.UsageReport;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
-import barnabas.model.FeatureLevel;
 import barnabas.model.TopicIdPartition;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 class MirrorUpdatesTest {
     private static final MirrorImage OLD = new MirrorImage("old", "kafka", ".*", "", MirrorImage.NO_THROTTLE, false);
 
-    private MetadataImage image =
-            Clusters.of(1, 2, 3, 4);
+    private MetadataImage image = Clusters.of(1, 2, 3, 4);
 
     /** The records pass through their codec, as on a broker. */
     private Errors change(MirrorChange change) {

@@ -12,8 +12,7 @@ class TieringConfigsTest {
     private static final String ENABLE = "remote.storage.enable";
     private static final Map<String, String> TIERED = Map.of(ENABLE, "true");
     private static final Map<String, String> WITH_STORE = Map.of("remote.log.storage.system.enable", "true");
-    private static final MetadataImage CLUSTER =
-            Clusters.of(1);
+    private static final MetadataImage CLUSTER = Clusters.of(1);
 
     private static Outcome change(MetadataImage image, Map<String, String> before, Map<String, String> after) {
         return TieringConfigs.validateTopic(image, "orders", before, after, WITH_STORE);

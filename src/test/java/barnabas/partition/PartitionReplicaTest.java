@@ -16,7 +16,6 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.journal.OpenLogs;
 import barnabas.log.PartitionLog;
-import barnabas.model.FeatureLevel;
 import barnabas.model.Starts;
 import barnabas.records.BatchHeader;
 import java.io.ByteArrayOutputStream;

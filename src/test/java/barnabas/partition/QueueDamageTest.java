@@ -1,6 +1,5 @@
 package barnabas.partition;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -11,6 +10,7 @@ import barnabas.broker.queue.Queues;
 import barnabas.broker.queue.ShareReply;
 import barnabas.broker.queue.ShareStore;
 import barnabas.config.TopicSettings;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
 import barnabas.metrics.Meters;

@@ -1,6 +1,5 @@
 package barnabas.partition;
 
-import barnabas.model.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -31,6 +30,7 @@ import barnabas.log.file.SpareSpace;
 import barnabas.log.flush.FlushLogs;
 import barnabas.log.producer.Producers;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.replication.ReplicationLinks;
 import barnabas.store.DirectoryStore;

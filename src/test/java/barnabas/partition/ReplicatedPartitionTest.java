@@ -11,7 +11,6 @@ import barnabas.consensus.Message;
 import barnabas.log.producer.Checkpoint;
 import barnabas.log.producer.ProducerStates;
 import barnabas.model.BrokerId;
-import barnabas.model.FeatureLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

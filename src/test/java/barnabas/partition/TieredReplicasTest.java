@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.config.TopicSettings;
 import barnabas.config.TopicSettings.Tiering.Mode;
-import barnabas.model.FeatureLevel;
 import barnabas.store.DirectoryStore;
 import barnabas.store.StoreFiles;
 import barnabas.tier.RemoteStatus;
@@ -79,8 +78,7 @@ class TieredReplicasTest extends ThreeReplicas {
         await("nothing waits").until(() -> awaitStatus(host).lagSegments() == 0);
     }
 
-    private void finalizeTheUpgrade() {
-    }
+    private void finalizeTheUpgrade() {}
 
     private CompletableFuture<Boolean> switchOff() {
         configure(leader, tiering(Mode.SWITCHED_OFF));

@@ -49,7 +49,7 @@ final class AccessNames {
         return address.getHostAddress() + text.substring(plain.length());
     }
 
-/**
+    /**
      * The topics in a text, which commas separate.
      *
      * @throws CommandFailure (usage) if no topic can have one of the names, or begin with it

@@ -81,7 +81,10 @@ final class AclOptions {
         if (fault != null) {
             throw CommandFailure.usage(fault);
         }
-        return bindings(new Names(AccessNames.user(user), host, topics.stream()
+        return bindings(new Names(
+                AccessNames.user(user),
+                host,
+                topics.stream()
                         .flatMap(text -> AccessNames.topics(text).stream())
                         .toList()));
     }

@@ -16,15 +16,17 @@ import javax.crypto.spec.SecretKeySpec;
  * @param user the user name for HTTP basic authentication (RFC 7617)
  * @param password in plain text or as a {@link PasswordHash}; empty if the port has no user of its own
  * @param certificates whether a client without a password needs a certificate
+ * @param insecure whether the operator has declared that the port needs no login. Without a password and certificates,
+ *     everybody may then do everything, whatever the ACLs say
  * @param writable whether the port accepts changes
  */
-public record Access(String user, String password, boolean certificates, boolean writable) {
-    /** Everybody may read and change everything. */
+public record Access(String user, String password, boolean certificates, boolean insecure, boolean writable) {
+    /** Asks for no login, and accepts changes. */
     public static final Access OPEN = new Access("", "", true);
 
     /** For a port that knows its clients only by their passwords. */
     public Access(String user, String password, boolean writable) {
-        this(user, password, false, writable);
+        this(user, password, false, false, writable);
     }
 
     /** Whether a client has to say who it is. */
@@ -111,7 +113,7 @@ public record Access(String user, String password, boolean certificates, boolean
     /** Contains no secrets. */
     @Override
     public String toString() {
-        return "Access[asksForPassword=" + asksForPassword() + ", certificates=" + certificates + ", writable="
-                + writable + "]";
+        return "Access[asksForPassword=" + asksForPassword() + ", certificates=" + certificates + ", insecure="
+                + insecure + ", writable=" + writable + "]";
     }
 }

@@ -11,6 +11,8 @@ import akka.http.javadsl.model.headers.Host;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.japi.function.Function;
 import akka.pattern.Patterns;
+import barnabas.access.Authorizer;
+import barnabas.access.Permissions;
 import barnabas.access.oauth.KeysUnavailable;
 import barnabas.management.console.Console;
 import barnabas.management.console.SameOrigin;
@@ -25,6 +27,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +45,10 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
     private static final String SEED_NODES = "/bootstrap/seed-nodes";
 
-    /** What a broker may read with its certificate. {@code bin/health} uses it too. */
+    /**
+     * What a broker may read with its certificate, and everybody on a port that asks for no login. {@code bin/health} uses
+     * it too.
+     */
     private static final Set<String> BROKER_PATHS = Set.of(SEED_NODES, "/alive", "/ready");
 
     /** As on the Kafka ports, so that nobody can try many passwords in a short time. */
@@ -100,7 +107,7 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
                             StatusCodes.FORBIDDEN,
                             "A page of another origin has sent this request. Nothing was changed."));
         }
-        if (!access.identifiesClients() || isBroker(request)) {
+        if (isOpenToAll() || isBroker(request)) {
             return forward(request, Visitors.superUser(request, KafkaPrincipal.ANONYMOUS.getName()));
         }
         String given = request.getHeader("Authorization").map(HttpHeader::value).orElse("");
@@ -117,11 +124,20 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
                 .thenCompose(response -> response);
     }
 
+    /** A port without a password must not give away what ACLs protect on the Kafka ports. */
+    private boolean isOpenToAll() {
+        return !access.identifiesClients()
+                && (access.insecure() || visitors.authorizer().mode() == Authorizer.Mode.OFF);
+    }
+
     private static boolean isChange(HttpRequest request) {
         return !SAFE_METHODS.contains(request.method().name());
     }
 
     private CompletionStage<HttpResponse> withoutPassword(HttpRequest request) {
+        if (!access.identifiesClients()) {
+            return asAnonymous(request);
+        }
         try {
             Visitor certified = visitors.byCertificate(request);
             return certified == null
@@ -134,6 +150,15 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
         } catch (WrongCredentials wrong) {
             return onLoginFailure(request, wrong);
         }
+    }
+
+    /** A browser offers a login only after a challenge. So the console's first page gives one if it has nothing to show. */
+    private CompletionStage<HttpResponse> asAnonymous(HttpRequest request) {
+        Visitor anonymous = visitors.anonymous(request);
+        String refusal = request.getUri().path().equals("/")
+                ? anonymous.refusal(AclOperation.DESCRIBE, ResourceType.CLUSTER, Permissions.CLUSTER)
+                : null;
+        return refusal == null ? forward(request, anonymous) : unauthorized(request, refusal);
     }
 
     private CompletionStage<Visitor> login(HttpRequest request, String given) {
@@ -199,12 +224,14 @@ public final class AccessFilter implements Function<HttpRequest, CompletionStage
                 .isPresent();
     }
 
-    /** Whether a broker requests something that brokers may read. */
+    /** Whether a broker requests something that brokers may read. Without logins, anybody may be a broker. */
     private boolean isBroker(HttpRequest request) {
         String path = request.getUri().path();
         return request.method().name().equals("GET")
                 && BROKER_PATHS.contains(path)
-                && ((path.equals(SEED_NODES) && knowsPassword(request)) || visitors.isBroker(request));
+                && (!access.identifiesClients()
+                        || (path.equals(SEED_NODES) && knowsPassword(request))
+                        || visitors.isBroker(request));
     }
 
     /** Whether another broker is looking for its cluster, see {@link Access#brokersUserAgent}. */

@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param brokers recognizes the certificates of brokers, and names the CA of all certificates; null if there are none
  * @param events gets an event for each failed login
  * @param tokens checks the tokens of OAuth; null if no Kafka port accepts them
+ * @param distrustsStoredUsers whether the passwords in the metadata prove nothing at this moment, because a client without
+ *     a login can set them
  */
 public record Visitors(
         KnownUsers users,
@@ -45,20 +47,26 @@ public record Visitors(
         CertificateNames names,
         @Nullable BrokerCertificates brokers,
         Events events,
-        @Nullable BearerTokens tokens) {
+        @Nullable BearerTokens tokens,
+        BooleanSupplier distrustsStoredUsers) {
     private static final X509Certificate[] NO_CERTIFICATES = {};
     private static final String BEARER = "Bearer ";
 
-    /** For who may do everything: the port's own user, and everybody if the port knows no users. */
+    /** For who may do everything: the port's own user, and everybody if the port is open. */
     static Visitor superUser(HttpRequest request, String name) {
         Client client = new Client(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name), address(request));
         return new Visitor(new Permissions(Authorizer.OFF, client), () -> true);
     }
 
+    /** A client without a login, on a port that asks for none. */
+    Visitor anonymous(HttpRequest request) {
+        return visitor(request, KafkaPrincipal.ANONYMOUS.getName(), () -> true);
+    }
+
     /** The user whose password was checked a moment ago; null if it has to be checked. */
     @Nullable Visitor cachedVisitor(HttpRequest request, String authorization) {
         return nameAndPassword(authorization)
-                .filter(parts -> users.isRecent(parts[0], parts[1]))
+                .filter(parts -> isTrusted(parts[0]) && users.isRecent(parts[0], parts[1]))
                 .map(parts -> check(request, parts[0], parts[1]))
                 .orElse(null);
     }
@@ -69,10 +77,21 @@ public record Visitors(
      * @throws WrongCredentials if there is none
      */
     Visitor byPassword(HttpRequest request, String authorization) {
-        return nameAndPassword(authorization)
+        Visitor visitor = nameAndPassword(authorization)
                 .map(parts -> check(request, parts[0], parts[1]))
                 .orElseThrow(
                         () -> new WrongCredentials("Wrong user name or password.", "unknown user or wrong password"));
+        if (!isTrusted(visitor.permissions().client().principal().getName())) {
+            throw new WrongCredentials(
+                    "Users from the cluster's metadata cannot log in here while a Kafka client without a login can create"
+                            + " users. Use the port's own password, or a user of security.users.",
+                    "a Kafka client without a login could have created the user");
+        }
+        return visitor;
+    }
+
+    private boolean isTrusted(String user) {
+        return users.isConfigured(user) || !distrustsStoredUsers.getAsBoolean();
     }
 
     private static Optional<String[]> nameAndPassword(String authorization) {
@@ -83,7 +102,7 @@ public record Visitors(
 
     private @Nullable Visitor check(HttpRequest request, String user, String password) {
         PasswordLogin login = PasswordLogin.check(users, user, password);
-        return login == null ? null : visitor(request, user, login::isCurrent);
+        return login == null ? null : visitor(request, user, () -> login.isCurrent() && isTrusted(user));
     }
 
     /** The token in the header {@code Authorization}; null if there is none, or if the broker accepts none. */

@@ -11,6 +11,7 @@ import barnabas.events.Requester;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,8 @@ public record Visitor(Permissions permissions, BooleanSupplier authenticated) {
     private String refusalMessage(Wanted wanted) {
         return permissions.client().principal().getName() + " needs an ACL for " + wanted.operation() + " on "
                 + (wanted.type() == ResourceType.CLUSTER ? "the cluster" : wanted.type() + " '" + wanted.name() + "'")
-                + ".";
+                + (permissions.client().principal().equals(KafkaPrincipal.ANONYMOUS)
+                        ? ": log in as a user who has one."
+                        : ".");
     }
 }

@@ -84,6 +84,13 @@ public record NodeConfig(
         }
     }
 
+    /** Whether a Kafka client can connect without saying who it is. */
+    public boolean hasListenerWithoutLogin() {
+        return !protection.identifiesClients()
+                || listeners.values().stream()
+                        .anyMatch(listener -> !listener.protection().identifiesClients());
+    }
+
     /**
      * A further listener.
      *
@@ -164,8 +171,13 @@ public record NodeConfig(
     /** The settings of tiered storage. {@code store} is null if this broker has none. */
     public record Tiering(@Nullable StoreLocation store, long cacheBytes, Duration keepDeleted) {}
 
-    /** The settings of the schema registry. {@code address} is null if this broker does not serve its port. */
-    public record Schemas(@Nullable Endpoint address, long bytes) {}
+    /**
+     * The settings of the schema registry.
+     *
+     * @param address null if this broker does not serve its port
+     * @param insecure whether the port is declared to need no login
+     */
+    public record Schemas(@Nullable Endpoint address, boolean insecure, long bytes) {}
 
     /** The resources that compaction may use, and how often it looks for work. */
     public record Cleaner(CleanerSettings settings, Duration checkInterval) {}

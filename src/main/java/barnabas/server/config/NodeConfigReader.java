@@ -203,6 +203,7 @@ record NodeConfigReader(Config node) {
                 read(ManagementRows.USER),
                 read(ManagementRows.PASSWORD),
                 isGiven(TlsRows.BROKER.certificate()) && !read(ManagementRows.INSECURE),
+                read(ManagementRows.INSECURE),
                 read(ManagementRows.WRITABLE));
         if (access.asksForPassword()
                 && (access.user().isEmpty() || access.user().indexOf(':') >= 0)) {
@@ -218,12 +219,12 @@ record NodeConfigReader(Config node) {
     /** Both ports for HTTP have the password and the certificate of the management port (rule R18). */
     private void requireGuarded(Access access, Setting<String> hostSetting, Setting<Boolean> insecure) {
         String host = read(hostSetting);
-        boolean guarded = access.identifiesClients() || isGiven(ManagementRows.CERTIFICATE);
-        if (!guarded && !read(insecure) && !Hosts.isLoopback(host)) {
+        // management.tls is no guard, because it authenticates only the broker.
+        if (!access.identifiesClients() && !read(insecure) && !Hosts.isLoopback(host)) {
             throw invalid(
                     hostSetting,
                     "other machines can reach '" + host + "' without a password: set management.password,"
-                            + " management.tls, or " + insecure.name()
+                            + " barnabas.tls, or " + insecure.name()
                             + " = true if only trusted machines can reach it");
         }
     }
@@ -238,6 +239,7 @@ record NodeConfigReader(Config node) {
         long bytes = read(SchemaRows.BYTES);
         return new Schemas(
                 isEnabled ? address : null,
+                read(SchemaRows.INSECURE),
                 bytes == 0
                         ? Math.min(
                                 SCHEMA_BYTES_BY_DEFAULT_MAX,

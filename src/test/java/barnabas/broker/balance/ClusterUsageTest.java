@@ -1,6 +1,5 @@
 package barnabas.broker.balance;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -10,6 +9,7 @@ import barnabas.balance.UsageReport;
 import barnabas.broker.ClusterView;
 import barnabas.broker.Leaders;
 import barnabas.broker.MetadataCache;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metrics.ByteMeter;

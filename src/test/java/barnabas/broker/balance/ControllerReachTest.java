@@ -1,12 +1,12 @@
 package barnabas.broker.balance;
 
-import barnabas.metadata.Clusters;
 import static barnabas.broker.balance.ControllerReach.ATTEMPTS_MAX;
 import static barnabas.broker.balance.ControllerReach.CUT_MIN_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.model.BrokerId;

@@ -1,16 +1,15 @@
 package barnabas.broker.balance;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.Transfers.LeaderTransfer;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
-import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import java.util.List;
 import java.util.Map;
@@ -193,8 +192,7 @@ class PreferredLeadersTest {
     @ParameterizedTest
     @ValueSource(strings = {"barnabas.balance.no-leaders", "barnabas.balance.draining"})
     void aListedBrokerLeadsAgainOnlyAfterItIsTakenOffTheList(String list) {
-        MetadataImage listed = image(1)
-                .replay(new MetadataRecord.BrokerConfigChanged(null, Map.of(list, "2")));
+        MetadataImage listed = image(1).replay(new MetadataRecord.BrokerConfigChanged(null, Map.of(list, "2")));
         leaders.leads(ORDERS, 1, 5, 1, 2);
         for (long nowMs = 0; nowMs < 60_000; nowMs += 1000) {
             assertThat(preferred.decide(listed, leaders, List.of(ORDERS), nowMs))

@@ -1,15 +1,12 @@
 package barnabas.broker.balance;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.balance.UsageReport;
 import barnabas.broker.MetadataCache;
 import barnabas.broker.balance.RecentUsage.Reports;
-import barnabas.metadata.MetadataImage;
-import barnabas.metadata.MetadataRecord;
+import barnabas.metadata.Clusters;
 import barnabas.model.BrokerId;
-import barnabas.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,14 @@
 package barnabas.broker.balance;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.FakeLeaders;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
-import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package barnabas.broker.queue;
 
-import barnabas.metadata.Clusters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.log.AbortedTransaction;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.model.TopicIdPartition;

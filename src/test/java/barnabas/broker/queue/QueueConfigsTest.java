@@ -1,10 +1,9 @@
 package barnabas.broker.queue;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord.GroupConfigChanged;
 import barnabas.queue.QueueSettings;
 import barnabas.queue.QueueSettings.Start;
@@ -17,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class QueueConfigsTest {
     private static QueueSettings of(Map<String, String> node, Map<String, String> own) {
-        return new QueueConfigs(node, 1)
-                .of(Clusters.EMPTY.replay(new GroupConfigChanged("workers", own)), "workers");
+        return new QueueConfigs(node, 1).of(Clusters.EMPTY.replay(new GroupConfigChanged("workers", own)), "workers");
     }
 
     @Test

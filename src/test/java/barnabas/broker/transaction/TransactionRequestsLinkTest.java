@@ -1,12 +1,11 @@
 package barnabas.broker.transaction;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.broker.ClusterLeaders;
 import barnabas.broker.MetadataCache;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
@@ -82,9 +81,8 @@ class TransactionRequestsLinkTest {
 
     @BeforeEach
     void start() {
-        metadata.publish(Clusters.EMPTY
-                .replay(created("__transaction_state", STATE))
-                .replay(created("orders", ORDERS)));
+        metadata.publish(
+                Clusters.EMPTY.replay(created("__transaction_state", STATE)).replay(created("orders", ORDERS)));
         for (int id = 1; id <= 3; id++) {
             Broker broker = new Broker(id);
             brokers.forEach(other -> other.linked.knows(broker.linked));

@@ -8,7 +8,6 @@ import barnabas.cli.CommandRun;
 import barnabas.cli.common.CommandFailure;
 import barnabas.gateway.admin.AdminBroker;
 import barnabas.it.Clients;
-import barnabas.it.Users;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +75,10 @@ class AccessNamesTest {
 
     @Test
     void aHostCanBeARange() {
-        run("acl create --user kim --topic a --operation read --deny --host 10.0.0.0/8").succeeded();
-        run("acl create --user kim --topic b --operation read --host 2001:db8::/32").succeeded();
+        run("acl create --user kim --topic a --operation read --deny --host 10.0.0.0/8")
+                .succeeded();
+        run("acl create --user kim --topic b --operation read --host 2001:db8::/32")
+                .succeeded();
 
         assertThat(acls()).containsExactly("User:kim 10.0.0.0/8 a", "User:kim 2001:db8::/32 b");
     }

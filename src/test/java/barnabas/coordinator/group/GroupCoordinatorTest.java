@@ -1,6 +1,5 @@
 package barnabas.coordinator.group;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -14,7 +13,7 @@ import barnabas.events.EventKind;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
 import barnabas.log.WallClock;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.model.PartitionId;
 import barnabas.partition.MemoryReplica;
 import barnabas.partition.MemoryReplica.Mode;
@@ -85,8 +84,8 @@ class GroupCoordinatorTest {
     }
 
     private void start(GroupSettings settings) {
-        ActiveGroups.Parts groups = new ActiveGroups.Parts(
-                settings, () -> Clusters.EMPTY, happened::add, TransactionCoordination.NONE);
+        ActiveGroups.Parts groups =
+                new ActiveGroups.Parts(settings, () -> Clusters.EMPTY, happened::add, TransactionCoordination.NONE);
         coordinator =
                 KIT.spawn(new CoordinatorKinds(Map.of(PARTITION.topic(), groups), running, clock, System::nanoTime)
                         .coordinator(PARTITION, replica::get));

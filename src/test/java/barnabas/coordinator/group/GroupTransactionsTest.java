@@ -1,6 +1,5 @@
 package barnabas.coordinator.group;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -13,7 +12,7 @@ import barnabas.events.Events;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
 import barnabas.group.TransactionalProducer;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.partition.MemoryReplica;

@@ -1,6 +1,5 @@
 package barnabas.coordinator.group;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +11,7 @@ import barnabas.events.Events;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
 import barnabas.group.ShareHeartbeats;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.GroupConfigChanged;
 import barnabas.metadata.MetadataRecord.TopicCreated;

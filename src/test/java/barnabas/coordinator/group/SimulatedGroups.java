@@ -1,6 +1,5 @@
 package barnabas.coordinator.group;
 
-import barnabas.metadata.Clusters;
 import barnabas.coordinator.Lead;
 import barnabas.coordinator.ManualCoordinator;
 import barnabas.coordinator.Origin;
@@ -12,7 +11,7 @@ import barnabas.group.GroupRecord.OffsetCommitted;
 import barnabas.group.GroupRequest;
 import barnabas.group.GroupSettings;
 import barnabas.group.GroupView;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.model.TopicPartition;
 import barnabas.partition.Replica;
 import barnabas.partition.TransactionCoordination;

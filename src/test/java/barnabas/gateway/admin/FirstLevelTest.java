@@ -79,5 +79,4 @@ class FirstLevelTest {
         assertThat(CommandRun.of("cluster drain 7" + at).err()).contains("Broker 7 cannot be drained");
         assertThatThrownBy(() -> admin.unregisterBroker(-1).all().get()).hasMessageContaining("cannot be negative");
     }
-
 }

@@ -1,6 +1,5 @@
 package barnabas.gateway.data;
 
-import barnabas.metadata.Clusters;
 import akka.actor.Cancellable;
 import barnabas.access.Authorizer;
 import barnabas.access.CertificateNames;
@@ -13,6 +12,7 @@ import barnabas.gateway.ApiRequest;
 import barnabas.gateway.CheckedCodecs;
 import barnabas.gateway.Referral;
 import barnabas.gateway.Reply;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.metrics.Meters;

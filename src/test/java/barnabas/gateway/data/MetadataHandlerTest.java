@@ -1,6 +1,5 @@
 package barnabas.gateway.data;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.access.Session;
@@ -14,6 +13,7 @@ import barnabas.gateway.LeaderWaits;
 import barnabas.gateway.Referral;
 import barnabas.gateway.Reply;
 import barnabas.metadata.BrokerImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;

@@ -1,6 +1,5 @@
 package barnabas.gateway.groups;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -15,7 +14,7 @@ import barnabas.gateway.RawClient;
 import barnabas.gateway.ServedApis;
 import barnabas.gateway.TestBroker;
 import barnabas.group.GroupSettings;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;

@@ -1,11 +1,10 @@
 package barnabas.gateway.permissions;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.gateway.Guard;
 import barnabas.gateway.ServedApis;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;

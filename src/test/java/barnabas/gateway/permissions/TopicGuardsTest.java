@@ -1,12 +1,11 @@
 package barnabas.gateway.permissions;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.access.Acls;
 import barnabas.gateway.Admission;
 import barnabas.gateway.Guard;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;

@@ -74,7 +74,6 @@ class DeclaredAccessIT {
         }
         cluster.start();
         admin = cluster.admin();
-        Users.enable(admin);
         for (int port : ports) {
             RawClient connection = new RawClient(port);
             connections.add(connection);

@@ -143,7 +143,6 @@ class PermissionMatrixIT {
 
     private static Results ask(BrokerProcess broker, int port) throws Exception {
         try (Admin admin = Clients.of(broker).admin()) {
-            Users.enable(admin);
             Users.setPassword(admin, PermissionRows.USER, PASSWORD, ScramMechanism.SCRAM_SHA_256);
             createAcls(admin, port);
         }

@@ -95,7 +95,6 @@ class SecuredToolsIT {
                                 + " port = " + ports.get(1) + " }",
                         "security.super-users = [\"User:ANONYMOUS\"]")
                 .start());
-        Users.enable(clusters.get(1).admin());
         for (Cluster cluster : clusters) {
             createUsers(cluster.admin());
         }

@@ -138,14 +138,16 @@ class RollingUpgradeIT {
         }
         RegistryHttp registry = new RegistryHttp(cluster.broker(3).schemaRegistry());
         if (oldLevel < FeatureLevel.SCHEMAS) {
-        assertThat(registry.register("orders-value", "\"string\"")).satisfies(refused -> {
-            assertThat(refused.errorCode()).isEqualTo(503);
-            assertThat(refused.text()).contains("barnabas cluster finalize");
-        });
+            assertThat(registry.register("orders-value", "\"string\"")).satisfies(refused -> {
+                assertThat(refused.errorCode()).isEqualTo(503);
+                assertThat(refused.text()).contains("barnabas cluster finalize");
+            });
         }
         if (oldLevel < FeatureLevel.MIRRORS) {
-        assertThat(new TestMirror(cluster, "old").run("create", "--topics .*").err())
-                .contains("barnabas cluster finalize");
+            assertThat(new TestMirror(cluster, "old")
+                            .run("create", "--topics .*")
+                            .err())
+                    .contains("barnabas cluster finalize");
         }
         Node last = cluster.node(3);
         assertThat(brokers.run(last, "cluster finalize").out())

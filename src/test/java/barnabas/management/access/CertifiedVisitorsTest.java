@@ -75,9 +75,10 @@ class CertifiedVisitorsTest {
                 new CertificateNames("RULE:^CN=(alice)$/$1/"),
                 new BrokerCertificates(files, BROKER),
                 node.refusals::add,
-                null);
+                null,
+                () -> false);
         server = node.start(
-                new Access("admin", "no one knows", true, true),
+                new Access("admin", "no one knows", true, false, true),
                 new Tls(new PortCertificates(files, ClientCertificates.REQUESTED_UNVERIFIED), files, true),
                 0);
     }

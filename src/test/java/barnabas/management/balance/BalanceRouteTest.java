@@ -1,6 +1,5 @@
 package barnabas.management.balance;
 
-import barnabas.metadata.Clusters;
 import static barnabas.management.balance.SamplePlans.busy;
 import static barnabas.management.balance.SamplePlans.ids;
 import static barnabas.management.balance.SamplePlans.move;
@@ -19,12 +18,11 @@ import barnabas.controller.ControllerApi;
 import barnabas.management.FakePlans;
 import barnabas.management.ManagementTestBase;
 import barnabas.management.TestNode;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
-import barnabas.metadata.MetadataRecord.FeatureLevelRaised;
 import barnabas.metadata.MoveReason;
 import barnabas.model.BrokerId;
-import barnabas.model.FeatureLevel;
 import barnabas.model.Outcome;
 import barnabas.model.PartitionId;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,13 +1,12 @@
 package barnabas.management.balance;
 
-import barnabas.metadata.Clusters;
 import barnabas.balance.BrokerStatus;
 import barnabas.balance.Move;
 import barnabas.balance.MoveProgress;
 import barnabas.balance.MoveThrottle;
 import barnabas.balance.Plan;
 import barnabas.config.BalanceMode;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MoveReason;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;

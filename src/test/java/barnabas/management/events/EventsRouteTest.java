@@ -1,6 +1,5 @@
 package barnabas.management.events;
 
-import barnabas.metadata.Clusters;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +10,7 @@ import barnabas.events.EventKind;
 import barnabas.events.EventLog;
 import barnabas.management.ManagementTestBase;
 import barnabas.management.TestNode;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.model.BrokerId;
 import com.fasterxml.jackson.databind.JsonNode;

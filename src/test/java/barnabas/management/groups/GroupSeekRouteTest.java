@@ -1,6 +1,5 @@
 package barnabas.management.groups;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -14,6 +13,7 @@ import barnabas.management.FixedReplica;
 import barnabas.management.ManagementServer;
 import barnabas.management.TestNode;
 import barnabas.management.access.Access;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;

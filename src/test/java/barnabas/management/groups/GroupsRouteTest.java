@@ -1,6 +1,5 @@
 package barnabas.management.groups;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.SerializationTestKit;
@@ -18,7 +17,7 @@ import barnabas.management.groups.GroupViews.GroupMember;
 import barnabas.management.groups.GroupViews.GroupOffset;
 import barnabas.management.groups.GroupViews.GroupSummary;
 import barnabas.management.groups.GroupViews.Lag;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;

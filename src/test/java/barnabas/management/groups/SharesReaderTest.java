@@ -1,12 +1,11 @@
 package barnabas.management.groups;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.MetadataCache;
 import barnabas.group.GroupView;
 import barnabas.management.FakeShareLeaders;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;

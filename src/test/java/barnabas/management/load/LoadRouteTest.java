@@ -1,6 +1,5 @@
 package barnabas.management.load;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.SerializationTestKit;
@@ -9,7 +8,7 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import barnabas.management.ManagementServer;
 import barnabas.management.TestNode;
-import barnabas.metadata.MetadataImage;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;

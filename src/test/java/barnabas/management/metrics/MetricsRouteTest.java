@@ -1,10 +1,10 @@
 package barnabas.management.metrics;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.management.FixedReplica;
 import barnabas.management.ManagementTestBase;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;

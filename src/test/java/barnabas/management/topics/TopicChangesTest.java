@@ -1,13 +1,12 @@
 package barnabas.management.topics;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.controller.ControllerApi;
 import barnabas.management.ManagementTestBase;
 import barnabas.management.TestNode;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.CreatedTopic;
-import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.MorePartitions;
 import barnabas.metadata.NewTopic;

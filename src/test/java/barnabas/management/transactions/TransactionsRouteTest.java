@@ -1,6 +1,5 @@
 package barnabas.management.transactions;
 
-import barnabas.metadata.Clusters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.SerializationTestKit;
@@ -14,6 +13,7 @@ import barnabas.coordinator.transaction.TransactionCoordinators;
 import barnabas.management.ManagementServer;
 import barnabas.management.TestNode;
 import barnabas.management.transactions.TransactionsResponder.OpenTransaction;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;

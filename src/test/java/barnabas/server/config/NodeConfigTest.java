@@ -156,6 +156,13 @@ class NodeConfigTest {
         assertThat(NodeConfig.development(warning -> {}).access().writable()).isTrue();
     }
 
+    @Test
+    void aCertificateOfTheManagementPortAloneIsNoGuard() {
+        assertThatThrownBy(() ->
+                        of("barnabas.management { host = \"0.0.0.0\", tls.certificate = tls.crt, tls.key = tls.key }"))
+                .hasMessageContaining("other machines can reach '0.0.0.0' without a password");
+    }
+
     /** Rule R18. That the management port is declared insecure says nothing about the port of the schemas. */
     @Test
     void theSchemaRegistryIsOffAndNeedsProtectionOnTheNetwork() {

@@ -1,16 +1,15 @@
 package barnabas.simulation.balance;
 
-import barnabas.metadata.Clusters;
 import barnabas.balance.CopyReport;
 import barnabas.balance.Observation;
 import barnabas.balance.Usage;
 import barnabas.balance.UsageReport;
 import barnabas.metadata.BalancePolicy;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.Decision;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord.BrokerConfigChanged;
 import barnabas.metadata.MetadataRecord.BrokerRegistered;
-import barnabas.metadata.MetadataRecord.FeatureLevelRaised;
 import barnabas.metadata.MetadataRecord.TopicConfigChanged;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.MetadataVoters;
@@ -19,7 +18,6 @@ import barnabas.metadata.Reassignment;
 import barnabas.metadata.Reassignments;
 import barnabas.metadata.ReplicasMoved;
 import barnabas.model.BrokerId;
-import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicIdPartition;
 import java.time.Duration;
