@@ -34,6 +34,11 @@ public final class BrokerConfigs {
         return setting == null ? null : setting.brokerKey(name);
     }
 
+    /** Whether Barnabas or Kafka defines the key, so that {@link #validate} can refuse it or its value. */
+    public static boolean isDefined(String name) {
+        return key(name) != null || FixedBrokerKeys.contains(name);
+    }
+
     /** Whether Kafka's tools can set the key while the broker runs, and the broker does more than store it. */
     public static boolean takesEffectAtRunTime(String name) {
         Setting<?> setting = Settings.OF_BROKER.get(name);
@@ -97,6 +102,7 @@ public final class BrokerConfigs {
         return new BrokerSettings(
                 broker.value(LimitRows.CONNECTIONS),
                 broker.value(LimitRows.CONNECTIONS_PER_IP),
+                HostLimits.parse(LimitRows.CONNECTIONS_PER_HOST.requiredBrokerName(), broker.value(LimitRows.CONNECTIONS_PER_HOST)),
                 new BrokerSettings.Cleaner(
                         broker.value(LogRows.CLEANER_THREADS),
                         broker.value(LogRows.CLEANER_BUFFER_BYTES),

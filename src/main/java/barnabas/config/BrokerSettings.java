@@ -1,5 +1,6 @@
 package barnabas.config;
 
+import java.util.Map;
 import java.time.Duration;
 
 /**
@@ -8,11 +9,12 @@ import java.time.Duration;
  *
  * @param connections limit for the connections from Kafka clients at the same time, on each listener
  * @param connectionsPerIp the same limit for one address
+ * @param connectionsPerHost the names and addresses that have another limit than {@code connectionsPerIp}
  * @param cleanerInterval how often the broker checks whether logs need compaction
  * @param producerAge how long an idempotent producer is remembered after its last batch
  */
 public record BrokerSettings(
-        int connections, int connectionsPerIp, Cleaner cleaner, Duration cleanerInterval, Duration producerAge) {
+        int connections, int connectionsPerIp, Map<String, Integer> connectionsPerHost, Cleaner cleaner, Duration cleanerInterval, Duration producerAge) {
     /**
      * The resources for compaction.
      *

@@ -8,7 +8,7 @@ import java.util.Set;
  */
 final class FixedBrokerKeys {
     /**
-     * The names in Kafka 4.3, except those of {@link ShareRows} and those that begin with one of the {@link #PREFIXES}.
+     * The names in Kafka 4.4, except those of {@link ShareRows} and those that begin with one of the {@link #PREFIXES}.
      */
     private static final Set<String> OF_KAFKA = words("""
             add.partitions.to.txn.retry.backoff.max.ms add.partitions.to.txn.retry.backoff.ms advertised.listeners
@@ -36,12 +36,7 @@ final class FixedBrokerKeys {
             group.coordinator.rebalance.protocols group.coordinator.threads group.initial.rebalance.delay.ms
             group.max.session.timeout.ms group.max.size group.min.session.timeout.ms group.share.assignors
             group.share.initialize.retry.interval.ms group.share.max.assignment.interval.ms
-            group.share.min.assignment.interval.ms group.share.persister.class.name group.streams.heartbeat.interval.ms
-            group.streams.initial.rebalance.delay.ms
-            group.streams.max.assignment.interval.ms group.streams.max.heartbeat.interval.ms
-            group.streams.max.session.timeout.ms group.streams.max.size group.streams.max.standby.replicas
-            group.streams.min.assignment.interval.ms group.streams.min.heartbeat.interval.ms
-            group.streams.min.session.timeout.ms group.streams.num.standby.replicas group.streams.session.timeout.ms
+            group.share.min.assignment.interval.ms group.share.persister.class.name group.share.dlq.manager.class.name
             initial.broker.registration.timeout.ms inter.broker.listener.name internal.metadata.delete.delay.millis
             internal.metadata.log.segment.bytes internal.metadata.max.batch.size.in.bytes
             kafka.metrics.polling.interval.secs kafka.metrics.reporters leader.imbalance.check.interval.seconds
@@ -93,10 +88,12 @@ final class FixedBrokerKeys {
      */
     private static final Set<String> DYNAMIC_IN_KAFKA = words("""
             config.providers cordoned.log.dirs listener.security.protocol.map listeners metric.reporters principal.builder.class
+            log.remote.copy.lag.bytes log.remote.copy.lag.ms remote.log.manager.copy.max.bytes.per.second
+            remote.log.manager.fetch.max.bytes.per.second
             """);
 
-    /** The prefixes of settings for encryption, authentication and single listeners. */
-    private static final Set<String> PREFIXES = Set.of("ssl.", "sasl.", "listener.name.");
+    /** The prefixes of settings for encryption, authentication, single listeners and the groups of Kafka Streams. */
+    private static final Set<String> PREFIXES = Set.of("ssl.", "sasl.", "listener.name.", "group.streams.");
 
     private FixedBrokerKeys() {}
 

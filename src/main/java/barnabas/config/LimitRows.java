@@ -25,6 +25,13 @@ public final class LimitRows {
             .kafkaDoc(TopicConfig.MAX_MESSAGE_BYTES_DOC)
             .doc("The largest record batch, after compression.");
 
+    public static final Setting<Integer> DECOMPRESSED_RECORD_BYTES = ROWS.onlyKafka(ValueType.INTEGER, TopicSettings.ANY_RECORD_BYTES)
+            .limits(Limits.between(1, TopicSettings.ANY_RECORD_BYTES))
+            .toolsName(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG)
+            .topic(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG)
+            .changeable(Change.SINCE_LEVEL_2)
+            .doc("The largest record of a compressed batch, after decompression.");
+
     public static final Setting<Integer> CONNECTIONS = ROWS.integer("limits.connections", 10_000)
             .limits(atLeast(1))
             .refusedInFile("max.connections")
@@ -36,6 +43,12 @@ public final class LimitRows {
             .refusedInFile("max.connections.per.ip")
             .changeable(Change.SINCE_LEVEL_2)
             .doc("The largest number of connections from one address.");
+
+    public static final Setting<String> CONNECTIONS_PER_HOST = ROWS.onlyKafka(ValueType.TEXT, "")
+            .toolsName("max.connections.per.ip.overrides")
+            .changeable(Change.SINCE_LEVEL_2)
+            .kafkaLimits((name, value) -> HostLimits.parse(name, (String) value))
+            .doc("Hosts with another limit than max.connections.per.ip, such as `10.0.0.7:0,gateway:9000`. 0 blocks a host.");
 
     public static final Setting<Long> INFLIGHT_BYTES = ROWS.bytes("limits.inflight-bytes", 0)
             .limits(Limits.bytes(0))

@@ -1,5 +1,6 @@
 package barnabas.config;
 
+import static org.apache.kafka.common.config.TopicConfig.FLUSH_MS_CONFIG;
 import static barnabas.config.Limits.atLeast;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMinutes;
@@ -116,7 +117,13 @@ public final class LogRows {
             .limits(atLeast(1L))
             .toolsName("log.flush.interval.messages")
             .topic(FLUSH_MESSAGES_INTERVAL_CONFIG)
-            .doc("1 means " + TopicConfigs.FLUSH + "=" + TopicConfigs.FLUSH_ACKED + ". Other values have no effect.");
+            .doc("Any limit means `" + TopicConfigs.FLUSH + "=" + TopicConfigs.FLUSH_ACKED + "`.");
+
+    static final Setting<Long> FLUSH_MS = ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
+            .limits(atLeast(0L))
+            .toolsName("log.flush.interval.ms")
+            .topic(FLUSH_MS_CONFIG)
+            .doc(FLUSH_MESSAGES.explanation());
 
     static final Setting<List<String>> CLEANUP_POLICY = ROWS.onlyKafka(ValueType.LIST, List.of(CLEANUP_POLICY_DELETE))
             .toolsName("log.cleanup.policy")

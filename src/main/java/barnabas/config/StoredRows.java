@@ -8,7 +8,8 @@ import org.apache.kafka.common.config.ConfigDef.Range;
 import org.apache.kafka.common.config.ConfigDef.Validator;
 import org.jspecify.annotations.Nullable;
 
-/** Kafka's settings that have no effect here. They are stored, because tools set them and expect to read them again. */
+/** Kafka's settings that have no effect here. They are stored, because tools set them and expect to read them again.
+ * None of them may limit, block or protect anything: such a setting either works or is refused. */
 final class StoredRows {
     private static final Section ROWS = new Section();
 
@@ -33,10 +34,12 @@ final class StoredRows {
                 1_048_588,
                 Range.atLeast(524_288),
                 buffers);
-        String connections = "only the number of connections is limited.";
         declareForBroker(
-                "max.connection.creation.rate", ValueType.INTEGER, Integer.MAX_VALUE, Range.atLeast(0), connections);
-        declareForBroker("max.connections.per.ip.overrides", ValueType.TEXT, "", null, connections);
+                "max.connection.creation.rate",
+                ValueType.INTEGER,
+                Integer.MAX_VALUE,
+                StoredRows::requireNoRate,
+                "any limit is refused, because only quotas limit new connections.");
         ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
                 .toolsName("replica.alter.log.dirs.io.max.bytes.per.second")
                 .changeable(Change.SINCE_FIRST_RELEASE)
@@ -48,11 +51,6 @@ final class StoredRows {
     }
 
     static {
-        ROWS.onlyKafka(ValueType.LONG, Long.MAX_VALUE)
-                .toolsName("log.flush.interval.ms")
-                .topic(FLUSH_MS_CONFIG)
-                .kafkaLimits(Range.atLeast(0))
-                .doc("Stored, and has no effect: " + TopicConfigs.FLUSH + " decides when batches are flushed.");
         declareForTopic(
                 SEGMENT_JITTER_MS_CONFIG,
                 "log.roll.jitter.ms",
@@ -85,6 +83,13 @@ final class StoredRows {
     }
 
     private StoredRows() {}
+
+    private static void requireNoRate(String name, Object rate) {
+        if (!rate.equals(Integer.MAX_VALUE)) {
+            throw new org.apache.kafka.common.config.ConfigException(
+                    name, rate, "Barnabas limits new connections by address: use barnabas quota set --ip");
+        }
+    }
 
     private static <T> void declareForBroker(
             String name, ValueType<T> type, T byDefault, @Nullable Validator limits, String why) {

@@ -145,6 +145,7 @@ public final class TopicConfigs {
                 topic.value(TopicRows.TIMESTAMP_BEFORE_MAX_MS),
                 topic.value(TopicRows.TIMESTAMP_AFTER_MAX_MS),
                 topic.value(LimitRows.BATCH_BYTES),
+                topic.value(LimitRows.DECOMPRESSED_RECORD_BYTES),
                 topic.value(TopicRows.MIN_IN_SYNC_REPLICAS),
                 topic.value(LogRows.SEGMENT_BYTES).intValue(),
                 topic.value(LogRows.SEGMENT_AGE),
@@ -182,11 +183,11 @@ public final class TopicConfigs {
         }
     }
 
-    /** In Kafka, an interval of one message means that every record is flushed before it is acknowledged. */
+    /** Kafka's two intervals limit what a power failure can lose. A flush before each acknowledgement keeps any of them. */
     private static Flush flush(Layers topic) {
-        return topic.value(LogRows.FLUSH).equals(FLUSH_OS) && topic.value(LogRows.FLUSH_MESSAGES) != 1
-                ? Flush.OS
-                : Flush.ACKED;
+        boolean hasInterval = topic.value(LogRows.FLUSH_MESSAGES) != Long.MAX_VALUE
+                || topic.value(LogRows.FLUSH_MS) != Long.MAX_VALUE;
+        return topic.value(LogRows.FLUSH).equals(FLUSH_OS) && !hasInterval ? Flush.OS : Flush.ACKED;
     }
 
     private static TopicSettings.Compression compression(Layers topic) {

@@ -14,6 +14,7 @@ public record TopicSettings(
         long timestampBeforeMaxMs,
         long timestampAfterMaxMs,
         int maxMessageBytes,
+        int maxDecompressedMessageBytes,
         int minInsyncReplicas,
         int segmentBytes,
         Duration segmentAge,
@@ -23,6 +24,9 @@ public record TopicSettings(
         Compaction compaction,
         Compression compression,
         Tiering tiering) {
+    /** Kafka's default of {@code max.decompressed.message.bytes}: the longest array. */
+    public static final int ANY_RECORD_BYTES = Integer.MAX_VALUE - 8;
+
     /**
      * Whether closed segments are copied into the store, and how much the brokers keep then.
      *

@@ -1,5 +1,7 @@
 package barnabas.gateway;
 
+import java.net.InetAddress;
+import java.util.Map;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.ExtendedActorSystem;
@@ -125,9 +127,13 @@ public final class Gateway {
         return bound.thenApply(address -> new Gateway(system, config, shared, listener, address, drained));
     }
 
-    /** Changes the limits for new connections. Open connections stay, even if there are more of them. */
-    public void limitConnections(int most, int perIp) {
-        listener.tell(new Listener.LimitConnections(most, perIp), ActorRef.noSender());
+    /**
+     * Changes the limits for new connections. Open connections stay, even if there are more of them.
+     *
+     * @param overrides the addresses that have another limit than {@code perIp}
+     */
+    public void limitConnections(int most, int perIp, Map<InetAddress, Integer> overrides) {
+        listener.tell(new Listener.LimitConnections(most, perIp, Map.copyOf(overrides)), ActorRef.noSender());
     }
 
     /** The bound address, with the actual port. */

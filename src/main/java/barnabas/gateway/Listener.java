@@ -44,7 +44,11 @@ final class Listener extends AbstractActorWithTimers {
     }
 
     /** Changes how many connections may be open. If more are open already, they stay open. */
-    record LimitConnections(int most, int perIp) {}
+    record LimitConnections(int most, int perIp, Map<InetAddress, Integer> overrides) {
+        int of(InetAddress address) {
+            return overrides.getOrDefault(address, perIp);
+        }
+    }
 
     private enum Tick {
         TICK
@@ -78,7 +82,7 @@ final class Listener extends AbstractActorWithTimers {
         this.bound = bound;
         this.drained = drained;
         this.limit = new LimitConnections(
-                config.limits().connections(), config.limits().connectionsPerIp());
+                config.limits().connections(), config.limits().connectionsPerIp(), Map.of());
     }
 
     @Override
@@ -182,9 +186,12 @@ final class Listener extends AbstractActorWithTimers {
         if (draining) {
             return "shutting down";
         }
+        if (limit.of(from) == 0) {
+            return "max.connections.per.ip.overrides blocks its address";
+        }
         int same = perIp.getOrDefault(from, 0);
         boolean full = connections.size() >= limit.most();
-        boolean hasCapacity = same >= limit.perIp()
+        boolean hasCapacity = same >= limit.of(from)
                 ? shared.unauthenticated().closeOneOf(from)
                 : !full || shared.unauthenticated().closeOne();
         if (hasCapacity) {

@@ -1,5 +1,6 @@
 package barnabas.metadata;
 
+import barnabas.config.LimitRows;
 import barnabas.config.BalanceRows;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.config.BrokerConfigs;
@@ -145,9 +146,9 @@ public final class ConfigUpdates {
         Map<String, String> before = broker == null ? image.clusterConfigs() : image.brokerConfigs(broker);
         Result result = apply(changes, before, BrokerConfigs::key);
         Map<String, @Nullable String> difference = difference(before, result.after());
-        // What an older version has stored under the balancer's names must not block other changes.
+        // What an older version has stored, and this one would refuse, must not block other changes.
         Map<String, String> checked = new HashMap<>(result.after());
-        checked.keySet().removeIf(key -> !difference.containsKey(key) && Settings.isOfBalancer(key));
+        checked.keySet().removeIf(key -> !difference.containsKey(key) && BrokerConfigs.isDefined(key));
         Outcome outcome = result.fault().succeeded() ? BrokerConfigs.validate(checked) : result.fault();
         outcome = outcome.succeeded() ? validateForOlderBrokers(difference) : outcome;
         outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
@@ -209,12 +210,13 @@ public final class ConfigUpdates {
     }
 
     /**
-     * Refuses settings of share groups and of the balancer while the cluster has neither (rules Q1, W1). An older
-     * controller would refuse every other change of a group or topic that has one.
+     * Refuses settings that the cluster's feature level lacks, such as those of share groups and of the balancer (rules Q1,
+     * W1). Older brokers would ignore them, and an older controller would refuse every other change of a group or topic
+     * that has one.
      *
      * @param changes a null value removes a setting
      */
-    static Outcome validateLevel(MetadataImage image, Map<String, ? extends @Nullable String> changes) {
+    public static Outcome validateLevel(MetadataImage image, Map<String, ? extends @Nullable String> changes) {
         for (String key : changes.keySet()) {
             Outcome level = FeatureLevelChange.require(image, levelOf(key), key);
             if (changes.get(key) != null && !level.succeeded()) {
@@ -228,6 +230,10 @@ public final class ConfigUpdates {
     static int levelOf(String key) {
         if (key.equals(BalanceRows.DISK_LIMIT.requiredBrokerName())) {
             return FeatureLevel.DYNAMIC_DISK_LIMIT;
+        }
+        if (key.equals(LimitRows.DECOMPRESSED_RECORD_BYTES.requiredBrokerName())
+                || key.equals(LimitRows.CONNECTIONS_PER_HOST.requiredBrokerName())) {
+            return FeatureLevel.FURTHER_LIMITS;
         }
         if (Settings.isOfShareGroups(key)) {
             return FeatureLevel.QUEUES;

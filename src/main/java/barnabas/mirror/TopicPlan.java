@@ -1,5 +1,6 @@
 package barnabas.mirror;
 
+import barnabas.metadata.ConfigUpdates;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.config.ConfigDescriptions;
 import barnabas.config.ConfigEntry;
@@ -179,7 +180,7 @@ public final class TopicPlan {
                 continue;
             }
             boolean isDefault = value.equals(ours.value()) && !MirroredSettings.decidesOnDeletion(key);
-            Outcome valid = isDefault ? Outcome.DONE : TopicConfigs.validate(Map.of(key, value));
+            Outcome valid = isDefault ? Outcome.DONE : validate(Map.of(key, value));
             if (valid.succeeded()) {
                 wanted.put(key, isDefault ? null : value);
             } else {
@@ -187,5 +188,10 @@ public final class TopicPlan {
             }
         }
         return wanted;
+    }
+
+    private Outcome validate(Map<String, String> setting) {
+        Outcome valid = TopicConfigs.validate(setting);
+        return valid.succeeded() ? ConfigUpdates.validateLevel(image, setting) : valid;
     }
 }

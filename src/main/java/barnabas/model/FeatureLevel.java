@@ -69,6 +69,9 @@ public final class FeatureLevel {
     /** From this level on, new ACLs can name ranges of addresses, which older brokers would ignore. */
     public static final int HOST_RANGES = 6;
 
+    /** From this level on, all brokers enforce the limits for decompressed records and for single addresses. */
+    public static final int FURTHER_LIMITS = 6;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 6;
 

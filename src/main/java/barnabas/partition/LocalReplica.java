@@ -229,6 +229,7 @@ final class LocalReplica implements Replica {
     private static ProduceLimits limits(TopicSettings settings) {
         return new ProduceLimits(
                 settings.maxMessageBytes(),
+                settings.maxDecompressedMessageBytes(),
                 settings.timestampBeforeMaxMs(),
                 settings.timestampAfterMaxMs(),
                 settings.timestampType() == TopicSettings.TimestampType.LOG_APPEND_TIME,

@@ -8,8 +8,8 @@ import org.apache.kafka.common.protocol.Errors;
  * those of Kafka's ProduceRequest, UnifiedLog and LogValidator together.
  *
  * <p>The records of an uncompressed batch are checked in one pass, which allocates nothing. Of a compressed batch,
- * usually only header and CRC are checked. It is decompressed only if the topic is compacted, or if the header lacks
- * the newest timestamp or has one that is out of range.
+ * usually only header and CRC are checked. It is decompressed only if the topic is compacted or limits the size of
+ * records, or if the header lacks the newest timestamp or has one that is out of range.
  */
 public final class BatchValidator {
     private static final int CODEC_MAX = 4;
@@ -41,7 +41,8 @@ public final class BatchValidator {
         if (header.isLogAppendTime()) {
             return times;
         }
-        if (header.isCompressed() && times.isOk() && !limits.keysRequired() && !lacksNewestTime(header, limits)) {
+        boolean needsRecords = limits.keysRequired() || limits.limitsRecords() || lacksNewestTime(header, limits);
+        if (header.isCompressed() && times.isOk() && !needsRecords) {
             return Verdict.OK;
         }
         Verdict inside = header.isCompressed()

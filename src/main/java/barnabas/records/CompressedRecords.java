@@ -18,6 +18,11 @@ final class CompressedRecords {
             BadRecords bad = BadRecords.NONE;
             for (int index = 0; index < header.recordCount(); index++) {
                 long recordEnd = records.readRecordEnd();
+                long bytes = recordEnd - records.position();
+                if (bytes > limits.recordBytesMax()) {
+                    return BatchValidator.invalid("record size=" + bytes
+                            + " after decompression is above max.decompressed.message.bytes=" + limits.recordBytesMax());
+                }
                 records.next(); // attributes
                 long timestamp = header.baseTimestamp() + records.varint();
                 if (!limits.allowsTimestamp(timestamp, nowMs)) {

@@ -29,13 +29,18 @@ final class RecordStream implements AutoCloseable {
         in.close();
     }
 
+    /** How many decompressed bytes were read. */
+    long position() {
+        return chunkOffset + at;
+    }
+
     /** Reads the length of a record, and returns where it ends. */
     long readRecordEnd() throws IOException {
         long length = varint();
         if (length < 0) {
             throw new IOException("record length=" + length);
         }
-        return chunkOffset + at + length;
+        return position() + length;
     }
 
     /** Skips a key or value, and returns its length, or -1 for null. */

@@ -22,6 +22,7 @@ final class MetadataLogSettings {
             Long.MAX_VALUE,
             Long.MAX_VALUE,
             MESSAGE_BYTES,
+            TopicSettings.ANY_RECORD_BYTES,
             1,
             SEGMENT_BYTES,
             Duration.ofDays(365 * 100L),

@@ -122,6 +122,7 @@ final class NodeParts {
         this.brokerKeys = BrokerKeys.of(config);
         this.settings = new EffectiveTopicSettings(cache, config.brokerId(), brokerKeys);
         this.runTimeSettings = new RunTimeSettings(config.brokerId(), brokerKeys, storage.cleaner());
+        system.getWhenTerminated().thenRun(runTimeSettings::stop);
         this.links = links;
         this.start = StartStatus.of(system.classicSystem());
         this.features = new MemberFeatures(Cluster.get(system.classicSystem()));

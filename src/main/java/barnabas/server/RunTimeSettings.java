@@ -1,5 +1,7 @@
 package barnabas.server;
 
+import java.net.InetAddress;
+import java.util.Set;
 import barnabas.config.BrokerConfigs;
 import barnabas.config.BrokerSettings;
 import barnabas.gateway.Gateway;
@@ -20,6 +22,7 @@ final class RunTimeSettings {
     private final LogCleaner cleaner;
     private List<Gateway> listeners = List.of();
     private volatile BrokerSettings settings;
+    private HostAddresses limitedHosts = new HostAddresses(Set.of(), () -> {});
 
     /** @param brokerKeys the node's configuration file, by broker key */
     RunTimeSettings(BrokerId self, Map<String, String> brokerKeys, LogCleaner cleaner) {
@@ -34,6 +37,11 @@ final class RunTimeSettings {
         BrokerSettings newer = BrokerConfigs.settings(image.configLayers(self, brokerKeys));
         if (!newer.cleaner().equals(settings.cleaner())) {
             cleaner.reconfigure(cleanerSettings(newer.cleaner()));
+        }
+        Set<String> hosts = newer.connectionsPerHost().keySet();
+        if (!hosts.equals(settings.connectionsPerHost().keySet())) {
+            limitedHosts.close();
+            limitedHosts = new HostAddresses(hosts, this::limitConnections);
         }
         settings = newer;
         limitConnections();
@@ -53,8 +61,14 @@ final class RunTimeSettings {
         limitConnections();
     }
 
-    private void limitConnections() {
-        listeners.forEach(listener -> listener.limitConnections(settings.connections(), settings.connectionsPerIp()));
+    private synchronized void limitConnections() {
+        Map<InetAddress, Integer> overrides = limitedHosts.byAddress(settings.connectionsPerHost());
+        listeners.forEach(listener -> listener.limitConnections(settings.connections(), settings.connectionsPerIp(), overrides));
+    }
+
+    /** Ends the lookups of names. */
+    synchronized void stop() {
+        limitedHosts.close();
     }
 
     Duration cleanerInterval() {

@@ -1,5 +1,6 @@
 package barnabas.config;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
@@ -48,6 +49,7 @@ class TopicConfigsTest {
                         Long.MAX_VALUE,
                         3_600_000,
                         1_048_588,
+                        2_147_483_639,
                         1,
                         1 << 30,
                         Duration.ofDays(7),
@@ -117,11 +119,11 @@ class TopicConfigsTest {
     }
 
     @Test
-    void aFlushIntervalOfOneMessageMeansFlushAcked() {
+    void anyFlushIntervalMeansFlushAcked() {
         BrokerConfigLayers os = layers(Map.of(), Map.of("barnabas.flush", "os"));
-        assertThat(TopicConfigs.settings(Map.of("flush.messages", "1"), os).flush())
-                .isEqualTo(Flush.ACKED);
-        assertThat(TopicConfigs.settings(Map.of("flush.messages", "2"), os).flush())
+        assertThat(List.of(Map.of("flush.messages", "1"), Map.of("flush.messages", "2"), Map.of("flush.ms", "1000")))
+                .allSatisfy(topic -> assertThat(TopicConfigs.settings(topic, os).flush()).isEqualTo(Flush.ACKED));
+        assertThat(TopicConfigs.settings(Map.of("flush.ms", Long.toString(Long.MAX_VALUE)), os).flush())
                 .isEqualTo(Flush.OS);
     }
 

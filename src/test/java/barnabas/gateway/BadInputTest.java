@@ -1,5 +1,6 @@
 package barnabas.gateway;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -240,11 +241,11 @@ class BadInputTest {
     @Test
     void theLimitOfConnectionsCanBeChangedWhileTheBrokerRuns() {
         assertThatServed(bystander);
-        broker.gateway().limitConnections(1, 100);
+        broker.gateway().limitConnections(1, 100, Map.of());
         assertThat(broker.refusesConnections()).isTrue();
-        broker.gateway().limitConnections(100, 1);
+        broker.gateway().limitConnections(100, 1, Map.of());
         assertThat(broker.refusesConnections()).isTrue();
-        broker.gateway().limitConnections(100, 100);
+        broker.gateway().limitConnections(100, 100, Map.of());
         try (RawClient another = broker.connect()) {
             assertThatServed(another);
         }

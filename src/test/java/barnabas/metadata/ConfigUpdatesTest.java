@@ -1,5 +1,6 @@
 package barnabas.metadata;
 
+import java.util.function.Function;
 import static barnabas.metadata.ConfigChanges.Op.APPEND;
 import static barnabas.metadata.ConfigChanges.Op.DELETE;
 import static barnabas.metadata.ConfigChanges.Op.SET;
@@ -60,6 +61,29 @@ class ConfigUpdatesTest {
         assertThat(topicAfter(
                         new ConfigChanges(Target.TOPIC, "orders", List.of(new Change("retention.ms", SET, "8")), true)))
                 .isEqualTo(Map.of("retention.ms", "8"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "5, max.decompressed.message.bytes, 1048576",
+        "5, max.connections.per.ip.overrides, 10.0.0.7:0",
+        "6, max.connection.creation.rate, 100",
+        "6, remote.log.manager.copy.max.bytes.per.second, 1000000"
+    })
+    void aLimitThatABrokerWouldIgnoreIsRefusedAndAStoredOneBlocksNothing(int level, String name, String value) {
+        MetadataImage image = Clusters.atLevel(level, IMAGE);
+        Function<Change, List<ConfigChanges>> ofCluster =
+                change -> List.of(new ConfigChanges(Target.BROKER, "", List.of(change), false));
+
+        assertThat(new ConfigUpdates(image, Map.of(), ALL_NEW)
+                        .decide(ofCluster.apply(new Change(name, SET, value)), false)
+                        .answer())
+                .extracting(Outcome::error)
+                .containsExactly(Errors.INVALID_CONFIG);
+        assertThat(new ConfigUpdates(Clusters.withSetting(image, name, value), Map.of(), ALL_NEW)
+                        .decide(ofCluster.apply(new Change("log.retention.ms", SET, "-1")), false)
+                        .answer())
+                .containsExactly(Outcome.DONE);
     }
 
     @Test

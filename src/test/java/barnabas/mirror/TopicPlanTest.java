@@ -70,6 +70,21 @@ class TopicPlanTest {
     }
 
     @Test
+    void theLimitForDecompressedRecordsIsCopiedOrNamedAsMissing() {
+        Map<String, String> limit = Map.of("max.decompressed.message.bytes", "1048576");
+        SourceTopics source = orders(AT_SOURCE, 1, limit);
+
+        TopicPlan beforeFinalizing = plan(Clusters.atLevel(5, COPYING), source, Set.of());
+
+        assertThat(plan(COPYING, source, Set.of()).settingChanges().values())
+                .containsExactly(new MirrorChange.CopySettings(HERE, limit));
+        assertThat(beforeFinalizing.settingChanges()).isEmpty();
+        assertThat(beforeFinalizing.problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.reason()).contains("needs feature level 6"));
+    }
+
+    @Test
     void aCopyFollowsTheSourcesSettingsAndKeepsItsOwn() {
         MetadataImage image = COPYING.replay(new MetadataRecord.TopicConfigChanged(
                 HERE, Map.of("compression.type", "lz4", "segment.ms", "5", "min.insync.replicas", "2")));

@@ -157,7 +157,7 @@ class LocalReplicaTest {
                 of.timestampType(),
                 of.timestampBeforeMaxMs(),
                 of.timestampAfterMaxMs(),
-                of.maxMessageBytes(),
+                of.maxMessageBytes(), of.maxDecompressedMessageBytes(),
                 of.minInsyncReplicas(),
                 of.segmentBytes(),
                 of.segmentAge(),
