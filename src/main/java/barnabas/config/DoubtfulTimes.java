@@ -1,5 +1,7 @@
 package barnabas.config;
 
+import java.util.stream.Stream;
+import java.util.Map;
 import com.typesafe.config.Config;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +38,21 @@ public final class DoubtfulTimes {
                         node, "it " + withoutUnit(text, " and would delete almost everything at once"));
             }
         }
+    }
+
+    /**
+     * A sentence if one of these settings of a topic or of the cluster is a retention that has probably lost its unit.
+     *
+     * @param typed the values as the user has written them
+     */
+    public static Optional<String> retentionWithoutUnit(Map<String, String> typed) {
+        return Stream.of(LogRows.RETENTION_MS.topicName(), LogRows.RETENTION_MS.requiredBrokerName())
+                .flatMap(name -> Stream.ofNullable(typed.get(name))
+                        .map(Units::withoutSeparators)
+                        .filter(number -> number.matches("\\+?\\d{1,18}")
+                                && Long.parseLong(number) < RETENTION_WITHOUT_UNIT_MIN.toMillis())
+                        .map(number -> name + " " + withoutUnit(number, " and keeps almost no record") + "."))
+                .findFirst();
     }
 
     /**

@@ -149,7 +149,7 @@ class ConsoleTasksTest {
     void aDryRunSaysWhatMayBeDeletedAndAMisspeltOneChangesNothingEither() {
         assertThat(broker.post(ROOT, "/api/cluster/configs", "{\"configs\":{\"log.retention.ms\":7},\"dryRun\":true}")
                         .body())
-                .contains("may delete records of the topics that take these defaults");
+                .contains("log.retention.ms has no unit");
         assertThat(broker.post(
                                 ROOT,
                                 "/api/topics/orders/configs",

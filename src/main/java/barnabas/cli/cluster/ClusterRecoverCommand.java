@@ -110,7 +110,7 @@ final class ClusterRecoverCommand extends Subcommand {
                 return 0;
             }
             warn(plans);
-            if (!yes && !askToConfirm()) {
+            if (!yes && !terminal.askFor("recover")) {
                 throw CommandFailure.failed("Nothing was changed.");
             }
             recovery.apply();
@@ -184,13 +184,6 @@ final class ClusterRecoverCommand extends Subcommand {
                         + (lost.isEmpty()
                                 ? ""
                                 : " Brokers " + new TreeSet<>(lost) + " must never return with their old data."));
-    }
-
-    private boolean askToConfirm() throws IOException {
-        terminal.err().print("Type 'recover' to continue: ");
-        terminal.err().flush();
-        String line = new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8)).readLine();
-        return line != null && line.trim().equals("recover");
     }
 
     private static Shown shown(PartitionPlan plan) {

@@ -1,5 +1,6 @@
 package barnabas.cli.cluster;
 
+import barnabas.cli.common.ReplicaSizes;
 import barnabas.cli.common.ExpectedReplicas;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;

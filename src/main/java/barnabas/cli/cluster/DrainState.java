@@ -1,5 +1,6 @@
 package barnabas.cli.cluster;
 
+import barnabas.cli.common.ReplicaSizes;
 import barnabas.cli.common.Topics;
 import barnabas.metadata.BrokerRemoval;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package barnabas.cli.common;
 
+import barnabas.config.DoubtfulTimes;
 import barnabas.config.Units;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,11 +48,14 @@ public abstract class ConfigCommand extends KafkaCommand {
     @Option(names = "--delete", paramLabel = "KEY", description = "Return a setting to its default. May be repeated")
     private final Set<String> deleted = new LinkedHashSet<>();
 
-    @Option(names = "--dry-run", description = "Only check the change")
+    @Option(names = "--dry-run", description = "Only check the change, and say which records it would delete")
     private boolean dryRun;
 
     @Mixin
     private final FormatOption format = new FormatOption();
+
+    @Mixin
+    private final YesOption yes = new YesOption();
 
     protected ConfigCommand(Terminal terminal) {
         super(terminal);
@@ -104,8 +108,14 @@ public abstract class ConfigCommand extends KafkaCommand {
                 terminal.print(format.of(entries, () -> table(entries)));
             } else {
                 requireKnown(admin);
-                change(admin, changes);
-                terminal.print(format.of(changes, () -> outcome(changes)));
+                List<String> toConfirm = dryRun || !yes.isGiven() ? check(admin, changes) : List.of();
+                if (dryRun) {
+                    toConfirm.forEach(terminal.err()::println);
+                } else {
+                    yes.confirm(terminal, toConfirm);
+                    change(admin, changes, false);
+                }
+                terminal.print(format.of(changes, () -> outcome(changes, toConfirm.isEmpty())));
             }
             return 0;
         }
@@ -145,14 +155,23 @@ public abstract class ConfigCommand extends KafkaCommand {
         }
     }
 
-    private void change(Admin admin, List<Entry> changes) throws InterruptedException {
+    /** Returns a sentence for each thing to confirm. A change that is not valid fails BEFORE anybody is asked. */
+    private List<String> check(Admin admin, List<Entry> changes) throws Exception {
+        change(admin, changes, true);
+        List<String> reasons = new ArrayList<>();
+        DoubtfulTimes.retentionWithoutUnit(values).ifPresent(reasons::add);
+        reasons.addAll(new LossQuery(admin, owner().resource(), changes).sentences());
+        return reasons;
+    }
+
+    private void change(Admin admin, List<Entry> changes, boolean validateOnly) throws InterruptedException {
         List<AlterConfigOp> operations = changes.stream()
                 .map(change -> new AlterConfigOp(
                         new ConfigEntry(change.name(), change.value()), change.own() ? OpType.SET : OpType.DELETE))
                 .toList();
         try {
             admin.incrementalAlterConfigs(
-                            Map.of(owner().resource(), operations), new AlterConfigsOptions().validateOnly(dryRun))
+                            Map.of(owner().resource(), operations), new AlterConfigsOptions().validateOnly(validateOnly))
                     .all()
                     .get();
         } catch (ExecutionException e) {
@@ -169,10 +188,11 @@ public abstract class ConfigCommand extends KafkaCommand {
     }
 
     /** Repeats the values that look different with a unit, so that nobody takes a bare 7 for days. */
-    private String outcome(List<Entry> changes) {
+    private String outcome(List<Entry> changes, boolean isHarmless) {
+        String verdict = isHarmless ? "The change is valid." : "The change can delete records, and needs --yes.";
         StringBuilder text = new StringBuilder(
                 dryRun
-                        ? "The change is valid. Nothing was changed: --dry-run.\n"
+                        ? verdict + " Nothing was changed: --dry-run.\n"
                         : "The settings of " + owner().label() + " were changed.\n");
         for (Entry change : changes) {
             if (change.value() != null && !shown(change.name(), change.value()).equals(change.value())) {

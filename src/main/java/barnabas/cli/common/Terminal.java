@@ -1,5 +1,7 @@
 package barnabas.cli.common;
 
+import java.io.InputStreamReader;
+import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -44,5 +46,13 @@ public record Terminal(InputStream in, OutputStream out, PrintStream err, String
     public void print(String text) throws IOException {
         out.write(text.getBytes(StandardCharsets.UTF_8));
         out.flush();
+    }
+
+    /** Whether the user types this word to continue. */
+    public boolean askFor(String word) throws IOException {
+        err.print("Type '" + word + "' to continue: ");
+        err.flush();
+        String line = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
+        return line != null && line.trim().equals(word);
     }
 }

@@ -1,5 +1,8 @@
 package barnabas.cli.topic;
 
+import picocli.CommandLine.Mixin;
+import barnabas.cli.common.YesOption;
+import barnabas.config.DoubtfulTimes;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ConfigCommand;
 import barnabas.cli.common.KafkaCommand;
@@ -56,6 +59,9 @@ final class TopicCreateCommand extends KafkaCommand {
             description = "A setting of the topics, such as -c cleanup.policy=compact. May be repeated")
     private final Map<String, String> configs = new LinkedHashMap<>();
 
+    @Mixin
+    private final YesOption yes = new YesOption();
+
     TopicCreateCommand(Terminal terminal) {
         super(terminal);
     }
@@ -65,6 +71,7 @@ final class TopicCreateCommand extends KafkaCommand {
         requirePositive("--partitions", partitions);
         requirePositive("--replication-factor", replicationFactor);
         Map<String, String> settings = ConfigCommand.withoutUnits(configs);
+        yes.confirm(terminal, DoubtfulTimes.retentionWithoutUnit(configs).stream().toList());
         try (Admin admin = connection.admin()) {
             CreateTopicsResult created = admin.createTopics(topics.stream()
                     .map(topic -> new NewTopic(

@@ -1,5 +1,11 @@
 package barnabas.management.configs;
 
+import barnabas.management.http.Confirmation;
+import akka.http.javadsl.model.HttpResponse;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import barnabas.config.RecordLosses;
 import static barnabas.management.http.Endpoint.GROUP_PATH;
 import static barnabas.management.http.Endpoint.TOPIC_PATH;
 import static barnabas.management.http.Endpoint.api;
@@ -162,9 +168,12 @@ public final class ConfigsApi implements Subject {
                 entry.name(), entry.source() == own ? entry.value() : null, byDefault, meaning, entry.hasEffect());
     }
 
-    /** Makes all changes or none, and responds with all settings. A dry run responds with what would be deleted. */
+    /**
+     * Makes all changes or none, and responds with all settings. A dry run responds with what would be deleted. If that is
+     * anything, the change needs a confirmation.
+     */
     private Route change(HttpRequest request, Target target, String name) {
-        return new JsonPost(CONFIGS, DRY_RUN).route(request, body -> {
+        return new JsonPost(CONFIGS, DRY_RUN, Confirmation.FIELD).route(request, body -> {
             if (!body.path(CONFIGS).isObject()
                     || !(body.path(DRY_RUN).isMissingNode()
                             || body.path(DRY_RUN).isBoolean())) {
@@ -177,14 +186,22 @@ public final class ConfigsApi implements Subject {
             boolean dryRun = body.path(DRY_RUN).asBoolean();
             GivenConfigs given = parse(target, body.path(CONFIGS));
             List<ConfigChanges> changes = List.of(new ConfigChanges(target, name, given.changes(), false));
-            return controller
-                    .ask(request, api -> api.changeConfigs(changes, dryRun, ControllerRequests.TIMEOUT))
-                    .thenCompose(outcome -> {
-                        ControllerRequests.requireDone(outcome, given.namedIn(outcome));
-                        return dryRun
-                                ? deletions(Visitor.of(request), target, name, given)
-                                        .thenApply(deletes -> Json.ok(new ConfigViews.CheckedConfigs(deletes)))
-                                : CompletableFuture.completedFuture(Json.ok(all(target, name)));
+            Function<Boolean, CompletionStage<?>> ask = validateOnly -> controller
+                    .ask(request, api -> api.changeConfigs(changes, validateOnly, ControllerRequests.TIMEOUT))
+                    .thenAccept(outcome -> ControllerRequests.requireDone(outcome, given.namedIn(outcome)));
+            Supplier<CompletionStage<HttpResponse>> make = () -> ask.apply(false).thenApply(done -> Json.ok(all(target, name)));
+            if (Confirmation.isGiven(request, body) && !dryRun) {
+                return make.get();
+            }
+            return ask.apply(true)
+                    .thenCompose(valid -> deletions(Visitor.of(request), target, name, given))
+                    .thenApply(deletes -> Stream.concat(given.doubts().stream(), deletes.stream()).toList())
+                    .thenCompose(deletes -> {
+                        if (dryRun) {
+                            return CompletableFuture.completedFuture(Json.ok(new ConfigViews.CheckedConfigs(deletes)));
+                        }
+                        Confirmation.refuseIfAny(deletes, null);
+                        return make.get();
                     });
         });
     }
@@ -224,35 +241,34 @@ public final class ConfigsApi implements Subject {
     }
 
     private CompletionStage<List<String>> deletions(Visitor visitor, Target target, String name, GivenConfigs given) {
-        if (target != Target.TOPIC) {
-            return CompletableFuture.completedFuture(
-                    target == Target.BROKER ? deletionsByDefaults(visitor, given) : List.of());
-        }
-        TopicImage topic = existing(name);
+        return switch (target) {
+            case TOPIC -> deletionsOfTopic(visitor, existing(name), given);
+            case BROKER -> deletionsByDefaults(visitor, given);
+            case GROUP -> CompletableFuture.completedFuture(List.of());
+        };
+    }
+
+    private CompletionStage<List<String>> deletionsOfTopic(Visitor visitor, TopicImage topic, GivenConfigs given) {
         RecordLosses possible = new RecordLosses(
                 TopicConfigs.settings(topic.configs(), broker()),
                 TopicConfigs.settings(given.appliedTo(topic.configs()), broker()));
-        return visitor.mayDescribe(TOPIC, name)
-                ? losses.describe(topic, possible)
+        return visitor.mayDescribe(TOPIC, topic.name())
+                ? losses.describe(List.of(topic), same -> possible)
+                        .thenApply(byTopic -> byTopic.getOrDefault(topic.name(), List.of()))
                 : CompletableFuture.completedFuture(
                         possible.describe(List.of(), topic.partitions().size()));
     }
 
-    /** Asks no leader, because the change can affect all topics. */
-    private List<String> deletionsByDefaults(Visitor visitor, GivenConfigs given) {
-        BrokerConfigLayers before = broker();
-        BrokerConfigLayers after =
-                new BrokerConfigLayers(before.broker(), given.appliedTo(before.cluster()), before.node());
-        List<TopicImage> affected = cluster.image().topics().values().stream()
-                .filter(topic -> new RecordLosses(
-                                TopicConfigs.settings(topic.configs(), before),
-                                TopicConfigs.settings(topic.configs(), after))
-                        .arePossible())
-                .toList();
-        boolean mayCount = visitor.mayDescribe(CLUSTER, Permissions.CLUSTER);
-        return affected.isEmpty()
-                ? List.of()
-                : List.of("The change may delete records of the topics that take these defaults"
-                        + (mayCount ? ": " + affected.size() : "") + ".");
+    /** What is set for this broker alone does not count, because it would hide what the other brokers delete. */
+    private CompletionStage<List<String>> deletionsByDefaults(Visitor visitor, GivenConfigs given) {
+        BrokerConfigLayers before = new BrokerConfigLayers(Map.of(), cluster.image().clusterConfigs(), nodeConfigs);
+        BrokerConfigLayers after = new BrokerConfigLayers(Map.of(), given.appliedTo(before.cluster()), nodeConfigs);
+        Function<TopicImage, RecordLosses> lossesOf = topic -> new RecordLosses(
+                TopicConfigs.settings(topic.configs(), before), TopicConfigs.settings(topic.configs(), after));
+        Map<Boolean, List<TopicImage>> byVisibility = cluster.image().topics().values().stream()
+                .filter(topic -> lossesOf.apply(topic).arePossible())
+                .collect(Collectors.partitioningBy(topic -> visitor.mayDescribe(TOPIC, topic.name())));
+        return losses.describe(byVisibility.getOrDefault(true, List.of()), lossesOf)
+                .thenApply(byTopic -> RecordLosses.ofDefaults(byTopic, !byVisibility.getOrDefault(false, List.of()).isEmpty()));
     }
 }

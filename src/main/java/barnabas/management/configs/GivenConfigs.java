@@ -1,5 +1,6 @@
 package barnabas.management.configs;
 
+import barnabas.config.DoubtfulTimes;
 import barnabas.config.Units;
 import barnabas.management.http.Refusal;
 import barnabas.metadata.ConfigChanges;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * The settings in the body of a request.
  *
  * @param values as Kafka's tools write them. Null returns a setting to its default
+ * @param doubts a sentence for each value that probably does not mean what the user thinks
  */
-public record GivenConfigs(Map<String, @Nullable String> values) {
+public record GivenConfigs(Map<String, @Nullable String> values, List<String> doubts) {
 
     /**
      * Reads an object such as {@code {"retention.ms":"7d"}}.
@@ -29,6 +31,7 @@ public record GivenConfigs(Map<String, @Nullable String> values) {
      */
     public static GivenConfigs parse(JsonNode given, Function<String, @Nullable ConfigKey> keys) {
         Map<String, @Nullable String> values = new TreeMap<>();
+        Map<String, String> typed = new TreeMap<>();
         for (Map.Entry<String, JsonNode> config : given.properties()) {
             String name = config.getKey();
             // The controller would remove any name without complaint, so a typing error would change nothing.
@@ -36,8 +39,9 @@ public record GivenConfigs(Map<String, @Nullable String> values) {
                 throw Refusal.badField(name, "There is no setting " + name + ".");
             }
             values.put(name, config.getValue().isNull() ? null : value(name, config.getValue()));
+            typed.put(name, config.getValue().asText());
         }
-        return new GivenConfigs(values);
+        return new GivenConfigs(values, DoubtfulTimes.retentionWithoutUnit(typed).stream().toList());
     }
 
     private static String value(String name, JsonNode value) {

@@ -1,5 +1,11 @@
 package barnabas.management.configs;
 
+import java.util.function.Function;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.SortedMap;
+import java.util.Map;
+import java.util.Collection;
+import barnabas.config.RecordLosses;
 import barnabas.balance.UsageReport;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.management.groups.GroupResponders;
@@ -19,20 +25,31 @@ import java.util.stream.Collectors;
 /** Asks the leaders of a topic for what {@link RecordLosses} needs to know. Thread-safe. */
 record LossCheck(GroupResponders offsets, RecentUsage usage) {
 
-    CompletionStage<List<String>> describe(TopicImage topic, RecordLosses losses) {
-        if (!losses.arePossible()) {
-            return CompletableFuture.completedFuture(List.of());
-        }
-        Long keptFromMs = losses.shortensTime()
-                ? Math.max(0, System.currentTimeMillis() - losses.after().retentionMs())
-                : null;
-        List<TopicPartition> partitions = topic.partitions().stream()
-                .map(partition -> new TopicPartition(topic.name(), partition.partition()))
+    /** The sentences for each topic that can lose records. Topics with the same new retention are asked for together. */
+    CompletionStage<SortedMap<String, List<String>>> describe(
+            Collection<TopicImage> topics, Function<TopicImage, RecordLosses> lossesOf) {
+        Map<RecordLosses, List<TopicImage>> alike = topics.stream().collect(Collectors.groupingBy(lossesOf));
+        SortedMap<String, List<String>> byTopic = new ConcurrentSkipListMap<>();
+        return CompletableFuture.allOf(alike.entrySet().stream()
+                        .filter(group -> group.getKey().arePossible())
+                        .map(group -> describeInto(byTopic, group.getValue(), group.getKey()).toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> byTopic);
+    }
+
+    private CompletionStage<Void> describeInto(
+            Map<String, List<String>> byTopic, List<TopicImage> topics, RecordLosses losses) {
+        List<TopicPartition> partitions = topics.stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(partition -> new TopicPartition(topic.name(), partition.partition())))
                 .toList();
-        Set<BrokerId> brokers = topic.partitions().stream()
+        Set<BrokerId> brokers = topics.stream()
+                .flatMap(topic -> topic.partitions().stream())
                 .flatMap(partition -> partition.replicas().stream())
                 .collect(Collectors.toSet());
-        return offsets.extents(partitions, keptFromMs).thenCombine(usage.of(brokers), (extents, reports) -> {
+        return offsets.extents(partitions, losses.keptFromMs(System.currentTimeMillis()))
+                .thenAcceptBoth(usage.of(brokers), (extents, reports) -> {
+            for (TopicImage topic : topics) {
             List<RecordLosses.Partition> known = new ArrayList<>();
             for (PartitionImage partition : topic.partitions()) {
                 Extent log = extents.get(new TopicPartition(topic.name(), partition.partition()));
@@ -45,7 +62,8 @@ record LossCheck(GroupResponders offsets, RecentUsage usage) {
                             led == null ? null : led.bytes()));
                 }
             }
-            return losses.describe(known, partitions.size() - known.size());
+            byTopic.put(topic.name(), losses.describe(known, topic.partitions().size() - known.size()));
+            }
         });
     }
 }

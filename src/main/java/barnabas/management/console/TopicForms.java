@@ -1,5 +1,6 @@
 package barnabas.management.console;
 
+import barnabas.management.http.Confirmation;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import barnabas.management.http.Api;
@@ -107,7 +108,7 @@ record TopicForms(Api api, Pages pages) {
     private CompletionStage<Api.Answer> change(String name, Form form, boolean dryRun) {
         return api.post(
                 Api.uri(List.of("topics", name, "configs"), Map.of()),
-                Map.of("configs", SettingsForm.changes(form), "dryRun", dryRun));
+                Map.of("configs", SettingsForm.changes(form), "dryRun", dryRun, Confirmation.FIELD, !dryRun));
     }
 
     CompletionStage<HttpResponse> addPartitions(String name, Form form) {

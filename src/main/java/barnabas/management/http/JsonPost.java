@@ -50,8 +50,9 @@ public final class JsonPost extends AllDirectives {
 
     /** A query is not read. So {@code ?dryRun=true} or {@code ?partition=3} would delete what the user meant to keep. */
     private void refuseQueryOfRouteWithDryRun(HttpRequest request) {
-        if (fields.contains("dryRun")
-                && !request.getUri().rawQueryString().orElse("").isEmpty()) {
+        String query = request.getUri().rawQueryString().orElse("");
+        boolean isRead = fields.contains(Confirmation.FIELD) && query.equals(Confirmation.QUERY);
+        if (fields.contains("dryRun") && !query.isEmpty() && !isRead) {
             throw Refusal.badRequest(
                     "This route reads no query. Put its fields into the JSON body. Nothing was changed.");
         }

@@ -1,5 +1,7 @@
 package barnabas.management.topics;
 
+import org.apache.kafka.common.config.TopicConfig;
+import barnabas.management.http.Confirmation;
 import static barnabas.management.http.ControllerRequests.TIMEOUT;
 import static barnabas.management.http.ControllerRequests.requireDone;
 
@@ -41,7 +43,7 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
     private static final String CONFIGS = "configs";
 
     Route create(HttpRequest request) {
-        return new JsonPost(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS)
+        return new JsonPost(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS, Confirmation.FIELD)
                 .route(request, body -> create(request, body));
     }
 
@@ -52,7 +54,7 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
     private CompletionStage<HttpResponse> create(HttpRequest request, JsonNode body) {
         List<String> unknown = new ArrayList<>();
         body.fieldNames().forEachRemaining(field -> {
-            if (!List.of(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS).contains(field)) {
+            if (!List.of(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS, Confirmation.FIELD).contains(field)) {
                 unknown.add(field);
             }
         });
@@ -75,6 +77,9 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
             Visitor.require(request, AclOperation.CREATE, ResourceType.TOPIC, name);
         }
         GivenConfigs configs = GivenConfigs.parse(body.path(CONFIGS), TopicConfigs::key);
+        if (!Confirmation.isGiven(request, body)) {
+            Confirmation.refuseIfAny(configs.doubts(), TopicConfig.RETENTION_MS_CONFIG);
+        }
         NewTopic topic = new NewTopic(name, partitions.asInt(-1), factor.asInt(-1), Map.of(), configs.set());
         return controller
                 .ask(request, api -> api.createTopics(List.of(topic), false, TIMEOUT))

@@ -1,5 +1,6 @@
 package barnabas.cli.cluster;
 
+import barnabas.cli.common.ReplicaSizes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.cli.cluster.DrainState.Item;

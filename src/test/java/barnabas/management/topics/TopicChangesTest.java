@@ -57,7 +57,7 @@ class TopicChangesTest extends ManagementTestBase {
                 server,
                 "/api/topics",
                 JSON,
-                "{\"name\":\"orders\",\"partitions\":3,\"replicationFactor\":1,\"configs\":{\"retention.ms\":1000}}");
+                "{\"name\":\"orders\",\"partitions\":3,\"replicationFactor\":1,\"configs\":{\"retention.ms\":1000},\"confirm\":true}");
 
         assertThat(created.statusCode()).isEqualTo(201);
         assertThat(created.body())

@@ -1,4 +1,4 @@
-package barnabas.cli.cluster;
+package barnabas.cli.common;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,12 +16,12 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /** The bytes of the replicas on each broker that has told them. */
-record ReplicaSizes(Map<Integer, Map<TopicPartition, Long>> byBroker) {
+public record ReplicaSizes(Map<Integer, Map<TopicPartition, Long>> byBroker) {
     /** A broker that hangs must not hold up the command. */
     private static final int TIMEOUT_MS = 5_000;
 
     /** Asks the brokers that are online. Blocks. */
-    static ReplicaSizes read(Admin admin, Collection<Node> brokers) throws InterruptedException {
+    public static ReplicaSizes read(Admin admin, Collection<Node> brokers) throws InterruptedException {
         List<Integer> online =
                 brokers.stream().filter(node -> !node.isFenced()).map(Node::id).toList();
         Map<Integer, Map<TopicPartition, Long>> byBroker = new HashMap<>();
@@ -47,14 +47,21 @@ record ReplicaSizes(Map<Integer, Map<TopicPartition, Long>> byBroker) {
     }
 
     /** 0 if unknown. */
-    long of(int broker, TopicPartition partition) {
+    public long of(int broker, TopicPartition partition) {
         return byBroker.getOrDefault(broker, Map.of()).getOrDefault(partition, 0L);
     }
 
     /** The replicas that each broker has open. */
-    Map<Integer, Set<TopicPartition>> openReplicas() {
+    public Map<Integer, Set<TopicPartition>> openReplicas() {
         return byBroker.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, broker -> broker.getValue().keySet()));
+    }
+
+    /** The size of each partition's largest replica, as far as it is known. */
+    Map<TopicPartition, Long> largest() {
+        Map<TopicPartition, Long> largest = new HashMap<>();
+        byBroker.values().forEach(sizes -> sizes.forEach((partition, bytes) -> largest.merge(partition, bytes, Math::max)));
+        return largest;
     }
 }

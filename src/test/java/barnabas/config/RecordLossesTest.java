@@ -1,10 +1,7 @@
-package barnabas.management.configs;
+package barnabas.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.config.BrokerConfigLayers;
-import barnabas.config.TopicConfigs;
-import barnabas.config.TopicSettings;
 import barnabas.management.configs.RecordLosses.Partition;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
-package barnabas.management.configs;
+package barnabas.config;
 
-import barnabas.config.TopicSettings;
-import barnabas.config.Units;
+import java.util.SortedMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,19 +8,26 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /** Says which records a change of a topic's settings would delete at once. */
-record RecordLosses(TopicSettings before, TopicSettings after) {
+public record RecordLosses(TopicSettings before, TopicSettings after) {
+    private static final int TOPICS_NAMED_MAX = 20;
+
     /**
      * What a leader has reported of a partition.
      *
      * @param firstKept the first offset that the new retention time keeps
      * @param bytes the size on the leader's disk; null if it is unknown
      */
-    record Partition(
+    public record Partition(
             long start, long firstKept, long end, @Nullable Long bytes) {}
 
     /** Whether the change deletes anything from some topic. If not, nobody needs to ask the leaders. */
-    boolean arePossible() {
+    public boolean arePossible() {
         return shortensTime() || lowersSize() || compactsMore() || leavesStore();
+    }
+
+    /** The time from which the new retention keeps records; null if it keeps all that the former one has kept. */
+    public @Nullable Long keptFromMs(long nowMs) {
+        return shortensTime() ? Math.max(0, nowMs - after.retentionMs()) : null;
     }
 
     boolean shortensTime() {
@@ -48,7 +54,7 @@ record RecordLosses(TopicSettings before, TopicSettings after) {
     }
 
     /** @param unknown the number of further partitions, of which nothing is known */
-    List<String> describe(List<Partition> partitions, int unknown) {
+    public List<String> describe(List<Partition> partitions, int unknown) {
         List<Partition> filled =
                 partitions.stream().filter(each -> each.end() > each.start()).toList();
         List<String> losses = new ArrayList<>();
@@ -75,6 +81,27 @@ record RecordLosses(TopicSettings before, TopicSettings after) {
         if (arePossible() && unknown > 0) {
             losses.add("The change may delete records of partitions that cannot be checked now: " + unknown + " of "
                     + (partitions.size() + unknown) + ".");
+        }
+        return losses;
+    }
+
+    /**
+     * What a change of the defaults would delete.
+     *
+     * @param byTopic the sentences of {@link #describe} for each topic
+     * @param hasHidden whether there may be further topics, which the user may not see
+     */
+    public static List<String> ofDefaults(SortedMap<String, List<String>> byTopic, boolean hasHidden) {
+        List<String> affected = byTopic.entrySet().stream()
+                .filter(topic -> !topic.getValue().isEmpty())
+                .map(topic -> "Topic '" + topic.getKey() + "': " + String.join(" ", topic.getValue()))
+                .toList();
+        List<String> losses = new ArrayList<>(affected.subList(0, Math.min(TOPICS_NAMED_MAX, affected.size())));
+        if (affected.size() > losses.size()) {
+            losses.add("Further topics that may lose records: " + (affected.size() - losses.size()) + ".");
+        }
+        if (hasHidden) {
+            losses.add("The change may delete records of topics that this user cannot check.");
         }
         return losses;
     }
