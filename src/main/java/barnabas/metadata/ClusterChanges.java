@@ -61,11 +61,12 @@ public final class ClusterChanges {
                 outcomes.add(Outcome.refused(Errors.INVALID_REQUEST, "The request names this topic more than once."));
             } else if (topic == null) {
                 outcomes.add(Outcome.refused(Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_ID.message()));
-            } else if (SchemaTopic.isProtected(image, topic.name())) {
-                outcomes.add(SchemaTopic.refusal("delete"));
             } else {
-                records.add(new TopicDeleted(topicId));
-                outcomes.add(Outcome.DONE);
+                Outcome allowed = InternalTopics.validateKeepsState(image, topic.name(), "delete");
+                if (allowed.succeeded()) {
+                    records.add(new TopicDeleted(topicId));
+                }
+                outcomes.add(allowed);
             }
         }
         return new Decision<>(records, outcomes);

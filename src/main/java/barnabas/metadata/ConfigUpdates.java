@@ -1,5 +1,6 @@
 package barnabas.metadata;
 
+import org.apache.kafka.common.config.TopicConfig;
 import barnabas.config.LimitRows;
 import barnabas.config.BalanceRows;
 import barnabas.config.BrokerConfigLayers;
@@ -122,6 +123,9 @@ public final class ConfigUpdates {
         outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
         outcome = outcome.succeeded() ? BalancerConfigs.validateOfTopic(image, difference) : outcome;
         outcome = outcome.succeeded() ? SchemaTopic.validateConfigs(image, topic.name(), result.after()) : outcome;
+        if (outcome.succeeded() && difference.containsKey(TopicConfig.CLEANUP_POLICY_CONFIG)) {
+            outcome = InternalTopics.validateCompacted(image, topic.name(), result.after());
+        }
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new TopicConfigChanged(topic.id(), difference));
         }

@@ -1,5 +1,7 @@
 package barnabas.metadata;
 
+import org.apache.kafka.common.protocol.Errors;
+import barnabas.model.Outcome;
 import barnabas.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +71,35 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
                                 : SHORT_OFFSETS_SEGMENT_BYTES)));
     }
 
+    /**
+     * Refuses what would lose the state of coordinators. They find a key by the number of partitions, and rely on compaction.
+     *
+     * @param action as in "Clients cannot delete"
+     */
+    static Outcome validateKeepsState(MetadataImage image, String topic, String action) {
+        if (SchemaTopic.isProtected(image, topic)) {
+            return SchemaTopic.refusal(action);
+        }
+        return Topic.isInternal(topic)
+                ? Outcome.refused(
+                        Errors.INVALID_REQUEST,
+                        "Clients cannot " + action + " the topic " + topic + ", because the brokers would lose its "
+                                + (topic.equals(Topic.GROUP_METADATA_TOPIC_NAME) ? "groups." : "transactions."))
+                : Outcome.DONE;
+    }
+
+    /** For a new topic, or a change of its {@code cleanup.policy}. */
+    static Outcome validateCompacted(MetadataImage image, String topic, Map<String, String> configs) {
+        return Topic.isInternal(topic) && !isCompacted(configs)
+                ? validateKeepsState(image, topic, "choose another cleanup.policy than compact for")
+                : Outcome.DONE;
+    }
+
+    private static boolean isCompacted(Map<String, String> configs) {
+        return ConfigUpdates.split(configs.getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, ""))
+                .equals(List.of(TopicConfig.CLEANUP_POLICY_COMPACT));
+    }
+
     /** What changes when the cluster rises to a level. A size that an operator has set stays. */
     static List<MetadataRecord> changesAt(int level, MetadataImage before) {
         List<MetadataRecord> changes = new ArrayList<>();
@@ -78,6 +109,13 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
         if (before.featureLevel() < FeatureLevel.SHORT_TRANSACTION_SEGMENTS
                 && level >= FeatureLevel.SHORT_TRANSACTION_SEGMENTS) {
             changes.addAll(shorten(before.topic(Topic.TRANSACTION_STATE_TOPIC_NAME), SHORT_TRANSACTION_SEGMENT_BYTES));
+        }
+        // Older controllers have accepted any policy.
+        for (TopicImage topic : before.topics().values()) {
+            if (level >= FeatureLevel.COMPACTED_STATE && Topic.isInternal(topic.name()) && !isCompacted(topic.configs())) {
+                changes.add(new MetadataRecord.TopicConfigChanged(
+                        topic.id(), Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT)));
+            }
         }
         return changes;
     }

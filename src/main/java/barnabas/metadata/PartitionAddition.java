@@ -56,10 +56,8 @@ public final class PartitionAddition {
         if (topic == null) {
             return new Outcome(Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_OR_PARTITION.message());
         }
-        if (SchemaTopic.isProtected(image, topic.name())) {
-            return SchemaTopic.refusal("add partitions to");
-        }
-        Outcome writable = topic.validateNotMirrored();
+        Outcome writable = InternalTopics.validateKeepsState(image, topic.name(), "add partitions to");
+        writable = writable.succeeded() ? topic.validateNotMirrored() : writable;
         return writable.succeeded() ? add(topic, more) : writable;
     }
 

@@ -110,6 +110,7 @@ public final class TopicCreation {
                 : configs;
         configs = configs.succeeded() ? ConfigUpdates.validateLevel(image, topic.configs()) : configs;
         configs = configs.succeeded() ? BalancerConfigs.validateOfTopic(image, topic.configs()) : configs;
+        configs = configs.succeeded() ? InternalTopics.validateCompacted(image, topic.name(), topic.configs()) : configs;
         if (!configs.succeeded()) {
             return CreatedTopic.refused(topic.name(), configs);
         }

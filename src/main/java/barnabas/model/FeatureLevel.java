@@ -72,6 +72,9 @@ public final class FeatureLevel {
     /** From this level on, all brokers enforce the limits for decompressed records and for single addresses. */
     public static final int FURTHER_LIMITS = 6;
 
+    /** Rising to this level makes the topics of groups and transactions compacted again, if somebody has changed that. */
+    public static final int COMPACTED_STATE = 6;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 6;
 

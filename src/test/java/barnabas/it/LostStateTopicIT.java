@@ -1,5 +1,6 @@
 package barnabas.it;
 
+import barnabas.it.upgrade.Version;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,15 +15,30 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Rule X43, when {@code __transaction_state} is gone and no transactional producer is left to create it. */
+/**
+ * Rule X43, when {@code __transaction_state} is gone and no transactional producer is left to create it. Release 0.3.0 has let
+ * clients delete it.
+ */
 @Tag("cluster")
 @Tag("side-by-side")
 class LostStateTopicIT {
-    @RegisterExtension
-    private static final BrokerProcess broker = BrokerProcess.create().with("transactions.partitions = 1");
-
     @Test
     void anOpenTransactionIsAborted() throws Exception {
+        try (BrokerProcess broker = BrokerProcess.create().with("transactions.partitions = 1")) {
+            loseTheTopic(broker.from(Version.release("0.3.0").distribution()).start());
+            broker.kill();
+            broker.from(BrokerProcess.DISTRIBUTION)
+                    .with("transactions.timeout-max = 1s")
+                    .with("transactions.repair-interval = 1s")
+                    .start();
+
+            await("the transaction is aborted")
+                    .untilAsserted(() -> assertThat(broker.get("/api/events?kind=transaction-repaired"))
+                            .contains("orders"));
+        }
+    }
+
+    private static void loseTheTopic(BrokerProcess broker) throws Exception {
         Clients clients = Clients.of(broker);
         clients.createTopic("orders", 1, Map.of());
         Producer<byte[], byte[]> lost = clients.producer(Map.of("transactional.id", "lost"));
@@ -37,13 +53,5 @@ class LostStateTopicIT {
         } finally {
             lost.close(Duration.ZERO); // a graceful close would abort the transaction
         }
-        broker.kill();
-        broker.with("transactions.timeout-max = 1s")
-                .with("transactions.repair-interval = 1s")
-                .start();
-
-        await("the transaction is aborted")
-                .untilAsserted(() -> assertThat(broker.get("/api/events?kind=transaction-repaired"))
-                        .contains("orders"));
     }
 }
