@@ -59,7 +59,8 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
     private record UserCode<K, V>(
             @Nullable Deserializer<K> keyDeserializer,
             @Nullable Deserializer<V> valueDeserializer,
-            @Nullable Function<ConsumerSettings<K, V>, CompletionStage<ConsumerSettings<K, V>>> enrich) {}
+            @Nullable Function<ConsumerSettings<K, V>, CompletionStage<ConsumerSettings<K, V>>> enrich,
+            OffsetResetListener resets) {}
 
     /** The settings that Kafka's consumer does not have. */
     private record Own(
@@ -177,7 +178,7 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
                 Defaults.withMissingKeys(consumer, configPath()),
                 connection,
                 properties,
-                new UserCode<>(keyDeserializer, valueDeserializer, null));
+                new UserCode<>(keyDeserializer, valueDeserializer, null, (partition, from, to) -> {}));
     }
 
     /** Addresses for the first connection: {@code host:port}, separated by commas. */
@@ -284,7 +285,16 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
                 consumer,
                 connection,
                 properties,
-                new UserCode<>(code.keyDeserializer, code.valueDeserializer, function));
+                new UserCode<>(code.keyDeserializer, code.valueDeserializer, function, code.resets));
+    }
+
+    /** Tells the listener whenever a source continues elsewhere than at its offset. The client also logs a warning then. */
+    public ConsumerSettings<K, V> withOffsetResetListener(OffsetResetListener listener) {
+        return new ConsumerSettings<>(
+                consumer,
+                connection,
+                properties,
+                new UserCode<>(code.keyDeserializer, code.valueDeserializer, code.enrich, listener));
     }
 
     private ConsumerSettings<K, V> with(String name, Object value) {
@@ -382,11 +392,14 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
                 parsed.text(ConsumerConfig.ISOLATION_LEVEL_CONFIG)
                         .toLowerCase(Locale.ROOT)
                         .equals("read_committed"),
-                reset(parsed.text(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG)),
+                properties.get(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG).isEmpty()
+                        ? ConsumeOptions.Reset.NOT_SET
+                        : reset(parsed.text(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG)),
                 parsed.text(ConsumerConfig.CLIENT_RACK_CONFIG),
                 parsed.flag(ConsumerConfig.CHECK_CRCS_CONFIG),
                 parsed.number(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG),
-                waitsForTopics());
+                waitsForTopics(),
+                code.resets::onReset);
         GroupOptions group = new GroupOptions(
                 properties.get(ConsumerConfig.GROUP_ID_CONFIG),
                 optional(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG),

@@ -88,7 +88,7 @@ public final class RestrictedConsumer {
         }
         long timestamp = switch (reset) {
             case EARLIEST -> Locator.EARLIEST;
-            case LATEST -> Locator.LATEST;
+            case LATEST, NOT_SET -> Locator.LATEST;
             case NONE ->
                 throw ClientException.giveUp(
                         "partition=" + partition + " has no offset to start from, and auto.offset.reset=none",

@@ -84,7 +84,8 @@ final class ShareSourceStage<K, V>
                             + " the group",
                     null);
         }
-        if (resolved.consume().reset() != ConsumeOptions.Reset.LATEST) {
+        ConsumeOptions.Reset reset = resolved.consume().reset();
+        if (reset != ConsumeOptions.Reset.LATEST && reset != ConsumeOptions.Reset.NOT_SET) {
             LOG.warn(
                     "auto.offset.reset has no effect on a share source: set share.auto.offset.reset on group={}",
                     resolved.group().groupId());

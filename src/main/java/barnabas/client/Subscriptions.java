@@ -14,8 +14,8 @@ import org.apache.kafka.common.TopicPartition;
  * consumers may read them too.
  *
  * <p>If a partition has no committed offset, or the offset to read from no longer exists, {@code auto.offset.reset}
- * decides. Its default, {@code latest}, skips all records that are already there. Set it to {@code earliest} to read
- * them, or to {@code none} to fail instead.
+ * decides: {@code earliest}, {@code latest}, or {@code none} to fail. If it is not set, a partition without an offset
+ * begins at its end, and one whose offset no longer exists continues at its start.
  */
 public final class Subscriptions {
     private Subscriptions() {}

@@ -45,7 +45,7 @@ class SourceCommitsTest {
             fake,
             TestOptions.bootstrap(9001),
             new ConsumeOptions(
-                    1, 500, 1 << 20, 100_000, 1 << 20, false, ConsumeOptions.Reset.EARLIEST, "", true, 30_000, true),
+                    1, 500, 1 << 20, 100_000, 1 << 20, false, ConsumeOptions.Reset.EARLIEST, "", true, 30_000, true, ConsumeOptions.Jumps.IGNORED),
             new GroupOptions("g", null, null, 300_000, Duration.ofSeconds(15)),
             Subscriptions.subscribed(Subscriptions.assignmentWithOffset(ORDERS, 0)),
             (partitions, then) -> then.accept(Map.of()),

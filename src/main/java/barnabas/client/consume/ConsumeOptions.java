@@ -1,5 +1,6 @@
 package barnabas.client.consume;
 
+import org.apache.kafka.common.TopicPartition;
 /**
  * How records are fetched.
  *
@@ -14,6 +15,7 @@ package barnabas.client.consume;
  * @param checkCrcs whether the checksums of batches are verified
  * @param requestTimeoutMs how long a response may take in addition to the wait
  * @param waitsForTopics whether a topic that does not exist is waited for; otherwise the consumer fails
+ * @param jumps learns when a partition continues elsewhere than at its offset
  */
 public record ConsumeOptions(
         int minBytes,
@@ -26,14 +28,27 @@ public record ConsumeOptions(
         String rack,
         boolean checkCrcs,
         long requestTimeoutMs,
-        boolean waitsForTopics) {
+        boolean waitsForTopics,
+        Jumps jumps) {
     private static final int PARTITION_BYTES_MIN = 64 << 10;
 
     /** Where to start in a partition without an offset. {@code NONE} fails the consumer. */
     public enum Reset {
         EARLIEST,
         LATEST,
-        NONE
+        NONE,
+        /**
+         * A new partition begins at its end, as in Kafka. One whose offset is gone continues at its start, where Kafka's
+         * consumer would skip all records that are left.
+         */
+        NOT_SET
+    }
+
+    /** Called in the loop. */
+    public interface Jumps {
+        Jumps IGNORED = (partition, from, to) -> {};
+
+        void onJump(TopicPartition partition, long from, long to);
     }
 
     /** How many bytes each of this many partitions may fetch ahead of demand. */

@@ -122,7 +122,7 @@ public final class Fetcher {
         this.waitsForTopics = waitsForTopics;
         this.listener = listener;
         Locator locator = new Locator(brokers, options.readCommitted(), options.requestTimeoutMs());
-        this.positions = new Positions(loop, locator, options.reset(), new PositionListener());
+        this.positions = new Positions(loop, locator, options, new PositionListener());
         timer = loop.after(tick, this::onTick);
     }
 

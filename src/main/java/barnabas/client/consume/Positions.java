@@ -1,5 +1,7 @@
 package barnabas.client.consume;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import barnabas.client.net.Loop;
 import barnabas.client.net.RequestFailure;
 import java.util.Collection;
@@ -38,15 +40,19 @@ final class Positions {
         void onSettled();
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger("barnabas.client");
+
     private final Loop loop;
     private final Locator locator;
     private final ConsumeOptions.Reset reset;
+    private final ConsumeOptions.Jumps jumps;
     private final Owner owner;
 
-    Positions(Loop loop, Locator locator, ConsumeOptions.Reset reset, Owner owner) {
+    Positions(Loop loop, Locator locator, ConsumeOptions options, Owner owner) {
         this.loop = loop;
         this.locator = locator;
-        this.reset = reset;
+        this.reset = options.reset();
+        this.jumps = options.jumps();
         this.owner = owner;
     }
 
@@ -80,7 +86,8 @@ final class Positions {
                     "partition=" + fetch.partition() + " has no offset to start from, and auto.offset.reset=none";
             owner.onLost(fetch, message, new NoOffsetForPartitionException(fetch.partition()));
         } else {
-            boolean earliest = reset == ConsumeOptions.Reset.EARLIEST;
+            boolean earliest = reset == ConsumeOptions.Reset.EARLIEST
+ || (reset == ConsumeOptions.Reset.NOT_SET && fetch.offset() >= 0);
             asked.put(fetch.partition(), earliest ? Locator.EARLIEST : Locator.LATEST);
         }
     }
@@ -94,6 +101,16 @@ final class Positions {
             }
         }
         return tickets;
+    }
+
+    private void continueAt(PartitionFetch fetch, long offset, int epoch) {
+        long former = fetch.offset();
+        fetch.readFrom(offset, epoch);
+        if (former >= 0 && former != offset) {
+            LOG.warn("partition={} does not have offset={} any more, so the consumer continues at offset={}",
+                    fetch.partition(), former, offset);
+            jumps.onJump(fetch.partition(), former, offset);
+        }
     }
 
     /** Receives responses, and ignores those that are not expected any more. */
@@ -144,7 +161,7 @@ final class Positions {
             if (found.offset() < 0) {
                 fetch.locate(new Start.AtTime(Locator.LATEST)); // no record is that late
             } else {
-                fetch.readFrom(found.offset(), -1);
+                continueAt(fetch, found.offset(), -1);
                 owner.onLocated(fetch);
             }
         }
@@ -166,7 +183,7 @@ final class Positions {
                 Map<TopicPartition, Long> read = Map.of(fetch.partition(), fetch.offset());
                 owner.onLost(fetch, message, new LogTruncationException(message, read, Map.of()));
             } else if (known) {
-                fetch.readFrom(Math.min(fetch.offset(), found.offset()), found.leaderEpoch());
+                continueAt(fetch, Math.min(fetch.offset(), found.offset()), found.leaderEpoch());
             } else {
                 fetch.locate(new Start.ByPolicy());
             }

@@ -55,7 +55,7 @@ class FetcherTest {
         return new Fetcher(
                 loop,
                 brokers,
-                new ConsumeOptions(1, 500, 1 << 20, PARTITION_MAX, 1 << 20, false, reset, "", true, 30_000, false),
+                new ConsumeOptions(1, 500, 1 << 20, PARTITION_MAX, 1 << 20, false, reset, "", true, 30_000, false, ConsumeOptions.Jumps.IGNORED),
                 connection.stallAfter(),
                 connection.retryBackoff(),
                 false,

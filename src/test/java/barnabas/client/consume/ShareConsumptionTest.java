@@ -82,7 +82,7 @@ class ShareConsumptionTest {
                 brokers,
                 TestOptions.bootstrap(9002),
                 new ConsumeOptions(
-                        1, 500, 1 << 20, 1 << 20, 1 << 20, false, ConsumeOptions.Reset.LATEST, "", true, 30_000, true),
+                        1, 500, 1 << 20, 1 << 20, 1 << 20, false, ConsumeOptions.Reset.LATEST, "", true, 30_000, true, ConsumeOptions.Jumps.IGNORED),
                 new ShareOptions(8, Duration.ofSeconds(12)),
                 "workers",
                 Set.of(TestMetadata.TOPIC),
