@@ -1,11 +1,10 @@
 package barnabas.metadata;
 
-import org.apache.kafka.common.config.TopicConfig;
-import barnabas.config.LimitRows;
 import barnabas.config.BalanceRows;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.config.BrokerConfigs;
 import barnabas.config.GroupConfigs;
+import barnabas.config.LimitRows;
 import barnabas.config.Settings;
 import barnabas.config.ShareRows;
 import barnabas.config.TopicConfigs;
@@ -29,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 

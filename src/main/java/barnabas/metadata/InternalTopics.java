@@ -1,14 +1,14 @@
 package barnabas.metadata;
 
-import org.apache.kafka.common.protocol.Errors;
-import barnabas.model.Outcome;
 import barnabas.model.FeatureLevel;
+import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +112,9 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
         }
         // Older controllers have accepted any policy.
         for (TopicImage topic : before.topics().values()) {
-            if (level >= FeatureLevel.COMPACTED_STATE && Topic.isInternal(topic.name()) && !isCompacted(topic.configs())) {
+            if (level >= FeatureLevel.COMPACTED_STATE
+                    && Topic.isInternal(topic.name())
+                    && !isCompacted(topic.configs())) {
                 changes.add(new MetadataRecord.TopicConfigChanged(
                         topic.id(), Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT)));
             }

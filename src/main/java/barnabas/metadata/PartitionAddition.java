@@ -19,6 +19,8 @@ public final class PartitionAddition {
     private final List<MetadataRecord> records = new ArrayList<>();
     private final int existingPartitions;
     private int createdPartitions;
+    /** Also those that were refused afterwards, because they have cost the controller as much. */
+    private int placedPartitions;
 
     /** @param placement how brokers are chosen for new replicas */
     public PartitionAddition(MetadataImage image, Placement placement) {
@@ -71,9 +73,14 @@ public final class PartitionAddition {
         Outcome placementCheck = more.assignment().isEmpty()
                 ? placer.validate(replicationFactor)
                 : new Assignments(image).validateNew(more.assignment(), replicationFactor);
+        if (placementCheck.succeeded() && more.assignment().isEmpty()) {
+            placementCheck = limits.validateRoom(
+                    topic.name(), more.totalCount() - present, replicationFactor, placer.candidates(replicationFactor));
+        }
         if (!placementCheck.succeeded()) {
             return placementCheck;
         }
+        placedPartitions += more.totalCount() - present;
         List<PartitionImage> added = more.assignment().isEmpty()
                 ? placer.place(topic.partitions(), more.totalCount() - present, replicationFactor)
                 : placer.assign(present, more.assignment());
@@ -102,7 +109,7 @@ public final class PartitionAddition {
                     "The request adds " + additional + " partitions, and assigns replicas to "
                             + more.assignment().size() + ".");
         }
-        if (additional > TopicCreation.PARTITIONS_PER_REQUEST_MAX - createdPartitions
+        if (additional > TopicCreation.PARTITIONS_PER_REQUEST_MAX - placedPartitions
                 || additional > TopicCreation.PARTITIONS_PER_CLUSTER_MAX - createdPartitions - existingPartitions) {
             return Outcome.refused(
                     Errors.POLICY_VIOLATION,

@@ -4,11 +4,13 @@ import barnabas.config.LimitRows;
 import barnabas.model.BrokerId;
 import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -16,6 +18,9 @@ import org.apache.kafka.common.protocol.Errors;
  * transactions need them. Moves do not pass here, because a repair matters more than the limit.
  */
 final class ReplicaLimits {
+    /** A record of the metadata has up to 900 KiB, and each replica takes 17 bytes or more for its broker and its directory. */
+    private static final int TOPIC_REPLICAS_MAX = 900 * 1024 / 17;
+
     private final ToIntFunction<BrokerId> replicasMax;
     private final Map<BrokerId, Integer> replicas;
 
@@ -23,6 +28,39 @@ final class ReplicaLimits {
     ReplicaLimits(MetadataImage image, Placement placement) {
         this.replicasMax = placement.replicasMax();
         this.replicas = new HashMap<>(image.index().replicas());
+    }
+
+    /**
+     * Compares only counts, so that a refusal costs no placement. Returns POLICY_VIOLATION if these brokers cannot take the
+     * partitions, however they are placed.
+     */
+    Outcome validateRoom(String topic, int partitions, int replicationFactor, List<BrokerId> brokers) {
+        long wanted = (long) partitions * replicationFactor;
+        if (wanted > TOPIC_REPLICAS_MAX) {
+            return Outcome.refused(
+                    Errors.POLICY_VIOLATION,
+                    "The topic would get " + wanted
+                            + " replicas at once, and its record in the metadata has room for at most "
+                            + TOPIC_REPLICAS_MAX + ".");
+        }
+        ToLongFunction<BrokerId> roomOf = broker ->
+                Math.clamp((long) replicasMax.applyAsInt(broker) - replicas.getOrDefault(broker, 0), 0, partitions);
+        long lacking = wanted - brokers.stream().mapToLong(roomOf).sum();
+        if (lacking <= 0 || InternalTopicNames.isInternal(topic)) {
+            return Outcome.DONE;
+        }
+        BrokerId fullest =
+                brokers.stream().sorted().min(Comparator.comparingLong(roomOf)).orElseThrow();
+        return refused(fullest, Math.min(partitions, roomOf.applyAsLong(fullest) + lacking));
+    }
+
+    private Outcome refused(BrokerId broker, long added) {
+        return Outcome.refused(
+                Errors.POLICY_VIOLATION,
+                "Broker " + broker.value() + " has " + replicas.getOrDefault(broker, 0) + " replicas and would get "
+                        + added
+                        + " more, but its limit is " + replicasMax.applyAsInt(broker) + ". Add brokers, give them a"
+                        + " larger heap, or raise barnabas." + LimitRows.REPLICAS.name() + ".");
     }
 
     /** Counts the replicas of new partitions, or returns POLICY_VIOLATION and counts none of them. */
@@ -33,11 +71,7 @@ final class ReplicaLimits {
             int present = replicas.getOrDefault(entry.getKey(), 0);
             int limit = replicasMax.applyAsInt(entry.getKey());
             if (entry.getValue() > limit - present && !InternalTopicNames.isInternal(topic)) {
-                return Outcome.refused(
-                        Errors.POLICY_VIOLATION,
-                        "Broker " + entry.getKey().value() + " has " + present + " replicas and would get "
-                                + entry.getValue() + " more, but its limit is " + limit + ". Add brokers, give them a"
-                                + " larger heap, or raise barnabas." + LimitRows.REPLICAS.name() + ".");
+                return refused(entry.getKey(), entry.getValue());
             }
         }
         added.forEach((broker, count) -> replicas.merge(broker, count, Integer::sum));

@@ -86,6 +86,13 @@ final class ReplicaPlacer {
                         + (draining == 0 ? "." : " besides " + draining + " draining."));
     }
 
+    /** The brokers that {@link #place} can choose. */
+    List<BrokerId> candidates(int replicationFactor) {
+        List<BrokerId> online =
+                brokers.stream().filter(broker -> !offline.contains(broker)).toList();
+        return online.size() >= replicationFactor ? online : List.copyOf(brokers);
+    }
+
     /**
      * Chooses brokers for further partitions of one topic, the preferred leader first. {@link #validate} must have
      * accepted the {@code replicationFactor}.

@@ -39,6 +39,8 @@ public final class TopicCreation {
     private final List<MetadataRecord> records = new ArrayList<>();
     private final int existingPartitions;
     private int createdPartitions;
+    /** Also those that were refused afterwards, because they have cost the controller as much. */
+    private int placedPartitions;
 
     /**
      * @param ids creates the ids of new topics
@@ -110,7 +112,8 @@ public final class TopicCreation {
                 : configs;
         configs = configs.succeeded() ? ConfigUpdates.validateLevel(image, topic.configs()) : configs;
         configs = configs.succeeded() ? BalancerConfigs.validateOfTopic(image, topic.configs()) : configs;
-        configs = configs.succeeded() ? InternalTopics.validateCompacted(image, topic.name(), topic.configs()) : configs;
+        configs =
+                configs.succeeded() ? InternalTopics.validateCompacted(image, topic.name(), topic.configs()) : configs;
         if (!configs.succeeded()) {
             return CreatedTopic.refused(topic.name(), configs);
         }
@@ -119,9 +122,14 @@ public final class TopicCreation {
             return CreatedTopic.refused(topic.name(), shape);
         }
         Outcome withinLimit = validatePartitionLimit(partitions(topic));
+        if (withinLimit.succeeded() && topic.assignment().isEmpty()) {
+            int replicas = replicationFactor(topic);
+            withinLimit = limits.validateRoom(topic.name(), partitions(topic), replicas, placer.candidates(replicas));
+        }
         if (!withinLimit.succeeded()) {
             return CreatedTopic.refused(topic.name(), withinLimit);
         }
+        placedPartitions += partitions(topic);
         List<PartitionImage> partitions = topic.assignment().isEmpty()
                 ? placer.place(List.of(), partitions(topic), replicationFactor(topic))
                 : placer.assign(0, List.copyOf(new TreeMap<>(topic.assignment()).values()));
@@ -172,7 +180,7 @@ public final class TopicCreation {
     }
 
     private Outcome validatePartitionLimit(int partitions) {
-        if (partitions > PARTITIONS_PER_REQUEST_MAX - createdPartitions) {
+        if (partitions > PARTITIONS_PER_REQUEST_MAX - placedPartitions) {
             return Outcome.refused(
                     Errors.POLICY_VIOLATION,
                     "One request can create at most " + PARTITIONS_PER_REQUEST_MAX + " partitions.");

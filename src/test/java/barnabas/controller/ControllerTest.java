@@ -120,7 +120,7 @@ class ControllerTest {
     @Test
     void aTopicWithTooMuchMetadataIsRefusedAndTheNextOneIsCreated() {
         ControllerApi controller = startRegistered();
-        // Five replicas exceed the limit. Placing many more would take the controller seconds.
+        // Five replicas exceed the limit. With more, the counts alone would show that.
         int brokers = 5;
         // Large ids take more bytes.
         for (int id = 1_000_000; id < 1_000_000 + brokers; id++) {

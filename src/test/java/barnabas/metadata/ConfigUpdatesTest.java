@@ -1,6 +1,5 @@
 package barnabas.metadata;
 
-import java.util.function.Function;
 import static barnabas.metadata.ConfigChanges.Op.APPEND;
 import static barnabas.metadata.ConfigChanges.Op.DELETE;
 import static barnabas.metadata.ConfigChanges.Op.SET;
@@ -16,6 +15,7 @@ import barnabas.model.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;

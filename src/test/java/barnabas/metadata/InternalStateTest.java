@@ -13,16 +13,16 @@ import java.util.OptionalInt;
 import java.util.Random;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
 
 /** No request lets the topics of groups and transactions lose their state. */
 @ParameterizedClass
 @ValueSource(strings = {"__consumer_offsets", "__transaction_state"})
 class InternalStateTest {
     private static final String POLICY = "cleanup.policy";
-    private static final Placement ANYWHERE = new Placement(broker -> true, new Random(1), broker -> Integer.MAX_VALUE);
+    private static final Placement ANYWHERE = new Placement(broker -> true, broker -> Integer.MAX_VALUE, new Random(1));
 
     private final String topic;
     private final MetadataImage image;
@@ -56,8 +56,10 @@ class InternalStateTest {
     @Test
     void itIsNeitherDeletedNorGetsPartitions() {
         assertThat(List.of(
-                        ClusterChanges.deleteTopics(image, List.of(image.topic(topic).id())),
-                        new PartitionAddition(image, ANYWHERE).decide(List.of(new MorePartitions(topic, 2, List.of())), false)))
+                        ClusterChanges.deleteTopics(
+                                image, List.of(image.topic(topic).id())),
+                        new PartitionAddition(image, ANYWHERE)
+                                .decide(List.of(new MorePartitions(topic, 2, List.of())), false)))
                 .allSatisfy(decision -> {
                     assertThat(decision.records()).isEmpty();
                     assertThat(decision.answer()).extracting(Outcome::error).containsExactly(Errors.INVALID_REQUEST);
@@ -66,16 +68,21 @@ class InternalStateTest {
 
     @Test
     void aClientCannotCreateItWithoutCompaction() {
-        var creation = new TopicCreation(Clusters.of(1), new TopicDefaults(1, 1, 1), Uuid::randomUuid, ANYWHERE, Map.of());
+        var creation =
+                new TopicCreation(Clusters.of(1), new TopicDefaults(1, 1, 1), Uuid::randomUuid, ANYWHERE, Map.of());
 
-        assertThat(creation.decide(List.of(new NewTopic(topic, 1, 1, Map.of(), Map.of())), false).records()).isEmpty();
+        assertThat(creation.decide(List.of(new NewTopic(topic, 1, 1, Map.of(), Map.of())), false)
+                        .records())
+                .isEmpty();
     }
 
     @Test
     void finalizingRestoresThePolicy() {
-        MetadataImage changed = Clusters.atLevel(5, Clusters.withTopic(Clusters.of(1), topic, 1, Map.of(POLICY, "delete")));
+        MetadataImage changed =
+                Clusters.atLevel(5, Clusters.withTopic(Clusters.of(1), topic, 1, Map.of(POLICY, "delete")));
 
         assertThat(InternalTopics.changesAt(6, changed))
-                .containsExactly(new MetadataRecord.TopicConfigChanged(changed.topic(topic).id(), Map.of(POLICY, "compact")));
+                .containsExactly(new MetadataRecord.TopicConfigChanged(
+                        changed.topic(topic).id(), Map.of(POLICY, "compact")));
     }
 }

@@ -8,6 +8,7 @@ import barnabas.model.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
@@ -68,8 +69,49 @@ class ReplicaLimitsTest {
         MetadataImage overfull = Clusters.withTopic(IMAGE, "old", 20, Map.of());
         NewTopic elsewhere = new NewTopic("elsewhere", -1, -1, Map.of(0, Clusters.brokers(2, 3)), Map.of());
 
-        assertThat(errors(create(overfull, replicated(Topic.GROUP_METADATA_TOPIC_NAME, 16), elsewhere)))
+        assertThat(errors(create(
+                        overfull,
+                        new NewTopic(
+                                Topic.GROUP_METADATA_TOPIC_NAME, 16, 3, Map.of(), Map.of("cleanup.policy", "compact")),
+                        elsewhere)))
                 .containsExactly(Errors.NONE, Errors.NONE);
+    }
+
+    /** Placing draws random numbers, and can keep the controller busy for minutes. */
+    @Test
+    void whatTheCountsRuleOutIsRefusedWithoutPlacingAnything() {
+        Random unused = new Random() {
+            @Override
+            protected int next(int bits) {
+                throw new AssertionError("a replica is placed");
+            }
+        };
+        Placement small = new Placement(broker -> true, broker -> 4_000, unused);
+        Placement large = new Placement(broker -> true, broker -> Integer.MAX_VALUE, unused);
+        List<NewTopic> thousand = IntStream.range(0, 1000)
+                .mapToObj(number -> replicated("t" + number, 10_000))
+                .toList();
+        TopicDefaults defaults = new TopicDefaults(1, 3, 1);
+
+        assertThat(errors(
+                        new TopicCreation(IMAGE, defaults, Uuid::randomUuid, small, Map.of()).decide(thousand, false)))
+                .hasSize(1000)
+                .containsOnly(Errors.POLICY_VIOLATION);
+        assertThat(new PartitionAddition(
+                                Clusters.withTopic(IMAGE, "one", 1, Map.of()),
+                                new Placement(broker -> true, broker -> 3_000, unused))
+                        .decide(List.of(new MorePartitions("one", 10_000, List.of())), false)
+                        .answer())
+                .extracting(Outcome::error)
+                .containsExactly(Errors.POLICY_VIOLATION);
+        assertThat(errors(new TopicCreation(
+                                Clusters.of(IntStream.range(1, 21).toArray()),
+                                defaults,
+                                Uuid::randomUuid,
+                                large,
+                                Map.of())
+                        .decide(List.of(new NewTopic("wide", 10_000, 20, Map.of(), Map.of())), false)))
+                .containsExactly(Errors.POLICY_VIOLATION);
     }
 
     private static NewTopic replicated(String name, int partitions) {
