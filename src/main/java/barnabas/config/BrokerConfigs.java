@@ -102,7 +102,9 @@ public final class BrokerConfigs {
         return new BrokerSettings(
                 broker.value(LimitRows.CONNECTIONS),
                 broker.value(LimitRows.CONNECTIONS_PER_IP),
-                HostLimits.parse(LimitRows.CONNECTIONS_PER_HOST.requiredBrokerName(), broker.value(LimitRows.CONNECTIONS_PER_HOST)),
+                HostLimits.parse(
+                        LimitRows.CONNECTIONS_PER_HOST.requiredBrokerName(),
+                        broker.value(LimitRows.CONNECTIONS_PER_HOST)),
                 new BrokerSettings.Cleaner(
                         broker.value(LogRows.CLEANER_THREADS),
                         broker.value(LogRows.CLEANER_BUFFER_BYTES),

@@ -1,7 +1,7 @@
 package barnabas.config;
 
-import java.util.Map;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * The settings of a broker that operators can change while it runs. Settings for this broker override those for the
@@ -14,7 +14,12 @@ import java.time.Duration;
  * @param producerAge how long an idempotent producer is remembered after its last batch
  */
 public record BrokerSettings(
-        int connections, int connectionsPerIp, Map<String, Integer> connectionsPerHost, Cleaner cleaner, Duration cleanerInterval, Duration producerAge) {
+        int connections,
+        int connectionsPerIp,
+        Map<String, Integer> connectionsPerHost,
+        Cleaner cleaner,
+        Duration cleanerInterval,
+        Duration producerAge) {
     /**
      * The resources for compaction.
      *

@@ -1,11 +1,11 @@
 package barnabas.config;
 
-import java.util.stream.Stream;
-import java.util.Map;
 import com.typesafe.config.Config;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the times in a configuration that probably do not mean what their author thinks. HOCON reads a time without a

@@ -8,7 +8,8 @@ import org.apache.kafka.common.config.ConfigException;
 
 /** Reads a list of {@code host:count}, in which a host is a name or an address of IPv4 or IPv6. */
 final class HostLimits {
-    private static final Pattern ENTRY = Pattern.compile("\\s*([0-9a-zA-Z%._:-]+|\\[[0-9a-zA-Z%._:-]+])\\s*:\\s*(\\d{1,9})\\s*");
+    private static final Pattern ENTRY =
+            Pattern.compile("\\s*([0-9a-zA-Z%._:-]+|\\[[0-9a-zA-Z%._:-]+])\\s*:\\s*(\\d{1,9})\\s*");
 
     private HostLimits() {}
 

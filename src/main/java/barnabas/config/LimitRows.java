@@ -25,7 +25,8 @@ public final class LimitRows {
             .kafkaDoc(TopicConfig.MAX_MESSAGE_BYTES_DOC)
             .doc("The largest record batch, after compression.");
 
-    public static final Setting<Integer> DECOMPRESSED_RECORD_BYTES = ROWS.onlyKafka(ValueType.INTEGER, TopicSettings.ANY_RECORD_BYTES)
+    public static final Setting<Integer> DECOMPRESSED_RECORD_BYTES = ROWS.onlyKafka(
+                    ValueType.INTEGER, TopicSettings.ANY_RECORD_BYTES)
             .limits(Limits.between(1, TopicSettings.ANY_RECORD_BYTES))
             .toolsName(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG)
             .topic(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG)
@@ -48,7 +49,8 @@ public final class LimitRows {
             .toolsName("max.connections.per.ip.overrides")
             .changeable(Change.SINCE_LEVEL_2)
             .kafkaLimits((name, value) -> HostLimits.parse(name, (String) value))
-            .doc("Hosts with another limit than max.connections.per.ip, such as `10.0.0.7:0,gateway:9000`. 0 blocks a host.");
+            .doc(
+                    "Hosts with another limit than max.connections.per.ip, such as `10.0.0.7:0,gateway:9000`. 0 blocks a host.");
 
     public static final Setting<Long> INFLIGHT_BYTES = ROWS.bytes("limits.inflight-bytes", 0)
             .limits(Limits.bytes(0))

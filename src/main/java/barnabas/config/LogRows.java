@@ -1,6 +1,5 @@
 package barnabas.config;
 
-import static org.apache.kafka.common.config.TopicConfig.FLUSH_MS_CONFIG;
 import static barnabas.config.Limits.atLeast;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMinutes;
@@ -8,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static org.apache.kafka.common.config.ConfigDef.Type.DOUBLE;
 import static org.apache.kafka.common.config.ConfigDef.Type.INT;
 import static org.apache.kafka.common.config.TopicConfig.*;
+import static org.apache.kafka.common.config.TopicConfig.FLUSH_MS_CONFIG;
 
 import barnabas.config.Setting.Change;
 import java.time.Duration;

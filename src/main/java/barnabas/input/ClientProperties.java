@@ -74,6 +74,11 @@ public final class ClientProperties {
         return settings;
     }
 
+    /** librdkafka's settings that name files. */
+    public static Set<String> namesOfFiles() {
+        return PEM_FILES.keySet();
+    }
+
     private static Map<String, String> renamed(Map<String, String> given) {
         Map<String, String> settings = new HashMap<>(given);
         RENAMED.forEach((theirs, ours) -> settings.computeIfAbsent(ours, any -> settings.get(theirs)));

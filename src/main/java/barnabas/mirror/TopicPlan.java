@@ -1,11 +1,11 @@
 package barnabas.mirror;
 
-import barnabas.metadata.ConfigUpdates;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.config.ConfigDescriptions;
 import barnabas.config.ConfigEntry;
 import barnabas.config.TieringRows;
 import barnabas.config.TopicConfigs;
+import barnabas.metadata.ConfigUpdates;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;

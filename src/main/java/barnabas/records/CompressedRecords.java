@@ -20,8 +20,9 @@ final class CompressedRecords {
                 long recordEnd = records.readRecordEnd();
                 long bytes = recordEnd - records.position();
                 if (bytes > limits.recordBytesMax()) {
-                    return BatchValidator.invalid("record size=" + bytes
-                            + " after decompression is above max.decompressed.message.bytes=" + limits.recordBytesMax());
+                    return BatchValidator.invalid(
+                            "record size=" + bytes + " after decompression is above max.decompressed.message.bytes="
+                                    + limits.recordBytesMax());
                 }
                 records.next(); // attributes
                 long timestamp = header.baseTimestamp() + records.varint();

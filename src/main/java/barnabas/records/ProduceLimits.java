@@ -24,7 +24,11 @@ public record ProduceLimits(
 
     /** Without a limit for decompressed records. */
     public ProduceLimits(
-            int batchBytesMax, long timestampBeforeMaxMs, long timestampAfterMaxMs, boolean logAppendTime, boolean keysRequired) {
+            int batchBytesMax,
+            long timestampBeforeMaxMs,
+            long timestampAfterMaxMs,
+            boolean logAppendTime,
+            boolean keysRequired) {
         this(batchBytesMax, Integer.MAX_VALUE, timestampBeforeMaxMs, timestampAfterMaxMs, logAppendTime, keysRequired);
     }
 

@@ -52,7 +52,9 @@ final class HostAddresses implements AutoCloseable {
             known.put(host, List.of(InetAddress.getAllByName(host)));
             onFound.run();
         } catch (UnknownHostException unknown) {
-            LOG.error("host={} has no address, so its limit of connections does not apply; trying again in a minute", host);
+            LOG.error(
+                    "host={} has no address, so its limit of connections does not apply; trying again in a minute",
+                    host);
         }
     }
 

@@ -1,7 +1,5 @@
 package barnabas.server;
 
-import java.net.InetAddress;
-import java.util.Set;
 import barnabas.config.BrokerConfigs;
 import barnabas.config.BrokerSettings;
 import barnabas.gateway.Gateway;
@@ -9,9 +7,11 @@ import barnabas.log.CleanerSettings;
 import barnabas.log.LogCleaner;
 import barnabas.metadata.MetadataImage;
 import barnabas.model.BrokerId;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Applies the broker settings that operators change while the broker runs. Thread-safe. */
 final class RunTimeSettings {
@@ -63,7 +63,8 @@ final class RunTimeSettings {
 
     private synchronized void limitConnections() {
         Map<InetAddress, Integer> overrides = limitedHosts.byAddress(settings.connectionsPerHost());
-        listeners.forEach(listener -> listener.limitConnections(settings.connections(), settings.connectionsPerIp(), overrides));
+        listeners.forEach(
+                listener -> listener.limitConnections(settings.connections(), settings.connectionsPerIp(), overrides));
     }
 
     /** Ends the lookups of names. */

@@ -26,18 +26,22 @@ class RetentionChangesIT {
     }
 
     private static RegistryHttp.Answer post(String path, String json) {
-        return new RegistryHttp(broker.management(), List.of("Content-Type", "application/json"), new RegistryHttp(broker.management()).client())
+        return new RegistryHttp(
+                        broker.management(),
+                        List.of("Content-Type", "application/json"),
+                        new RegistryHttp(broker.management()).client())
                 .post(path, json);
     }
 
     /** With three records that are two days old, and a new one. */
     private static void createFilled(String topic) throws Exception {
         Clients clients = Clients.of(broker);
-        clients.createTopic(topic, 1, Map.of());
+        clients.createTopic(topic, 1, 1, Map.of());
         try (Producer<byte[], byte[]> producer = clients.producer(Map.of())) {
             for (int days : List.of(2, 2, 2, 0)) {
                 long time = System.currentTimeMillis() - Duration.ofDays(days).toMillis();
-                producer.send(new ProducerRecord<>(topic, 0, time, null, new byte[1])).get();
+                producer.send(new ProducerRecord<>(topic, 0, time, null, new byte[1]))
+                        .get();
             }
         }
     }
@@ -59,7 +63,8 @@ class RetentionChangesIT {
         assertThat(List.of(bare, shorter)).extracting(CommandRun::exitCode).containsOnly(1);
         assertThat(shorter.err()).contains("older than 1d. The topic has about 3 of them", "add --yes");
         assertRetention("orders", "7d");
-        run("topic config orders --set retention.ms=3d --set retention.bytes=1GiB").succeeded();
+        run("topic config orders --set retention.ms=3d --set retention.bytes=1GiB")
+                .succeeded();
         run("topic config orders --set retention.ms=1d --yes").succeeded();
         assertRetention("orders", "1d");
     }
@@ -67,7 +72,8 @@ class RetentionChangesIT {
     @Test
     void aChangeOfTheDefaultNamesTheTopicsThatLoseRecords() throws Exception {
         createFilled("bills");
-        String loss = "Topic 'bills': Retention will delete the records that are older than 1d. The topic has about 3 of them";
+        String loss =
+                "Topic 'bills': Retention will delete the records that are older than 1d. The topic has about 3 of them";
 
         CommandRun ofAll = run("cluster config --set log.retention.ms=1d");
         CommandRun ofOne = run("cluster config --broker 1 --set log.retention.ms=1d");
@@ -102,7 +108,9 @@ class RetentionChangesIT {
     @Test
     void aNewTopicWithABareNumberBelowAMinuteNeedsAConfirmation() {
         assertThat(run("topic create brief -c retention.ms=7").err()).contains("has no unit", "add --yes");
-        assertThat(post("/api/topics", "{\"name\":\"brief\",\"configs\":{\"retention.ms\":7}}").status()).isEqualTo(409);
+        assertThat(post("/api/topics", "{\"name\":\"brief\",\"configs\":{\"retention.ms\":7}}")
+                        .status())
+                .isEqualTo(409);
         assertThat(run("topic list").succeeded()).doesNotContain("brief");
 
         run("topic create brief -c retention.ms=7 --yes").succeeded();

@@ -82,7 +82,8 @@ class KafkasSettingsIT {
                 .filter(key -> !working.contains(key.name))
                 .filter(key -> VALUES.stream()
                         .filter(value -> !value.equals(String.valueOf(key.defaultValue)))
-                        .anyMatch(value -> validate.apply(Map.of(key.name, value)).succeeded()))
+                        .anyMatch(
+                                value -> validate.apply(Map.of(key.name, value)).succeeded()))
                 .map(key -> key.name)
                 .toList();
     }

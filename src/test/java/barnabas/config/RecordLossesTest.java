@@ -2,7 +2,7 @@ package barnabas.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.management.configs.RecordLosses.Partition;
+import barnabas.config.RecordLosses.Partition;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

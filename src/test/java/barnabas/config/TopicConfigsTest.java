@@ -1,6 +1,5 @@
 package barnabas.config;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
@@ -9,6 +8,7 @@ import barnabas.config.TopicSettings.Flush;
 import barnabas.config.TopicSettings.TimestampType;
 import barnabas.model.Outcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -122,8 +122,10 @@ class TopicConfigsTest {
     void anyFlushIntervalMeansFlushAcked() {
         BrokerConfigLayers os = layers(Map.of(), Map.of("barnabas.flush", "os"));
         assertThat(List.of(Map.of("flush.messages", "1"), Map.of("flush.messages", "2"), Map.of("flush.ms", "1000")))
-                .allSatisfy(topic -> assertThat(TopicConfigs.settings(topic, os).flush()).isEqualTo(Flush.ACKED));
-        assertThat(TopicConfigs.settings(Map.of("flush.ms", Long.toString(Long.MAX_VALUE)), os).flush())
+                .allSatisfy(topic ->
+                        assertThat(TopicConfigs.settings(topic, os).flush()).isEqualTo(Flush.ACKED));
+        assertThat(TopicConfigs.settings(Map.of("flush.ms", Long.toString(Long.MAX_VALUE)), os)
+                        .flush())
                 .isEqualTo(Flush.OS);
     }
 

@@ -50,11 +50,18 @@ class GuardingSettingsIT {
             clients.createTopic("limited", 1, Map.of());
             clients.createTopic("generous", 1, Map.of(DECOMPRESSED, "6000000"));
 
-            assertThatThrownBy(() -> producer.send(new ProducerRecord<>("limited", new byte[5_000_000])).get())
+            assertThatThrownBy(() -> producer.send(new ProducerRecord<>("limited", new byte[5_000_000]))
+                            .get())
                     .hasCauseInstanceOf(InvalidRecordException.class)
                     .hasMessageContaining(DECOMPRESSED + "=1048576");
-            assertThat(producer.send(new ProducerRecord<>("limited", new byte[1_000_000])).get().offset()).isZero();
-            assertThat(producer.send(new ProducerRecord<>("generous", new byte[5_000_000])).get().offset()).isZero();
+            assertThat(producer.send(new ProducerRecord<>("limited", new byte[1_000_000]))
+                            .get()
+                            .offset())
+                    .isZero();
+            assertThat(producer.send(new ProducerRecord<>("generous", new byte[5_000_000]))
+                            .get()
+                            .offset())
+                    .isZero();
         }
     }
 
@@ -74,7 +81,8 @@ class GuardingSettingsIT {
     }
 
     private static boolean isRefused(String from) throws IOException {
-        try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), broker.kafkaPort(), InetAddress.ofLiteral(from), 0)) {
+        try (Socket socket =
+                new Socket(InetAddress.ofLiteral("127.0.0.1"), broker.kafkaPort(), InetAddress.ofLiteral(from), 0)) {
             socket.setSoTimeout(1000);
             return socket.getInputStream().read() < 0;
         } catch (SocketTimeoutException open) {

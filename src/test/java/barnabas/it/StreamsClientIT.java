@@ -1,5 +1,12 @@
 package barnabas.it;
 
+import barnabas.client.ConsumerSettings;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +31,31 @@ class StreamsClientIT extends ClientGroupContract {
     @Override
     protected String bootstrap() {
         return broker.bootstrap();
+    }
+
+    @Test
+    void aGroupWhoseOffsetWasDeletedContinuesAtTheStartUnlessItsPolicySaysOtherwise() throws Exception {
+        TopicPartition partition = partition("overtaken", 0);
+        clients().createTopic("overtaken", 1, Map.of());
+        got(numbers("overtaken", 10).runWith(Producer.plainSink(producer()), system));
+        try (Admin admin = clients().admin()) {
+            admin.alterConsumerGroupOffsets("slow", Map.of(partition, new OffsetAndMetadata(2))).all().get();
+            admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(5))).all().get();
+        }
+        Queue<String> jumps = new ConcurrentLinkedQueue<>();
+        var byDefault = ConsumerSettings.create(system, new StringDeserializer(), new StringDeserializer())
+                .withBootstrapServers(broker.bootstrap())
+                .withGroupId("slow")
+                .withOffsetResetListener((where, from, to) -> jumps.add(from + " to " + to));
+        var toTheEnd = Subscriptions.topics("overtaken").until(Map.of(partition, 10L));
+
+        assertThat(got(Consumer.plainSource(byDefault, toTheEnd).map(ConsumerRecord::offset).runWith(Sink.seq(), system)))
+                .containsExactly(5L, 6L, 7L, 8L, 9L);
+        assertThat(got(Consumer.plainSource(byDefault.withProperty("auto.offset.reset", "latest"), toTheEnd)
+                        .runWith(Sink.seq(), system)))
+                .isEmpty();
+        assertThat(got(Consumer.plainSource(byDefault.withGroupId("new"), toTheEnd).runWith(Sink.seq(), system))).isEmpty();
+        assertThat(jumps).containsExactly("2 to 5", "2 to 10");
     }
 
     @Test

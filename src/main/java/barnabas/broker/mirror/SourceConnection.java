@@ -35,7 +35,8 @@ final class SourceConnection implements Brokers.Listener {
             /* rack= */ "",
             /* checkCrcs= */ false,
             SourceFiles.REQUEST_TIMEOUT.toMillis(),
-            /* waitsForTopics= */ true, ConsumeOptions.Jumps.IGNORED);
+            /* waitsForTopics= */ true,
+            ConsumeOptions.Jumps.IGNORED);
 
     private static final Duration LEADER_SEARCH = Duration.ofMillis(500);
 

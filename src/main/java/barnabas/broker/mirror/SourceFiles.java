@@ -3,6 +3,7 @@ package barnabas.broker.mirror;
 import barnabas.client.net.ConnectionOptions;
 import barnabas.client.net.SecuritySettings;
 import barnabas.input.ClientProperties;
+import barnabas.input.ShellWords;
 import barnabas.metadata.MirrorImage;
 import barnabas.model.Outcome;
 import java.io.IOException;
@@ -42,26 +43,55 @@ public record SourceFiles(Path folder, int batchBytesMax) {
             return new Source.Unusable(String.valueOf(name.message()));
         }
         Path file = folder.resolve(mirror + ".properties").toAbsolutePath();
+        Map<String, String> written;
         try {
-            Map<String, String> settings = ClientProperties.of(ClientProperties.read(file), Map.of());
+            written = ClientProperties.read(file);
+        } catch (IOException unreadable) {
+            return new Source.Unusable(String.valueOf(unreadable.getMessage()));
+        } catch (IllegalArgumentException invalidEscape) {
+            return unusable(file, "it has a backslash that begins no valid escape");
+        }
+        try {
+            Map<String, String> settings = ClientProperties.of(written, Map.of());
             settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, "barnabas-mirror-" + mirror);
+            if (settings.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "")
+                    .isBlank()) {
+                return unusable(file, "bootstrap.servers is not set");
+            }
             return known instanceof Source.Usable usable && usable.settings().equals(settings)
                     ? known
                     : new Source.Usable(Map.copyOf(settings), connection(settings));
-        } catch (IOException unreadable) {
-            return new Source.Unusable(String.valueOf(unreadable.getMessage()));
-        } catch (IllegalArgumentException | KafkaException invalid) {
-            return new Source.Unusable("'" + file + "' cannot be used: " + withoutSecrets(invalid));
+        } catch (IOException | IllegalArgumentException | KafkaException invalid) {
+            return unusable(
+                    file,
+                    withoutText(invalid, written) + ". On the broker's machine, `barnabas topic list --client-config "
+                            + ShellWords.quoted(file.toString()) + "` shows the details");
         }
     }
 
-    /** Kafka's parser quotes the part of a JAAS entry that it does not understand, which can be the password. */
-    private static String withoutSecrets(RuntimeException invalid) {
+    private static Source unusable(Path file, String reason) {
+        return new Source.Unusable("'" + file + "' cannot be used: " + reason);
+    }
+
+    /**
+     * Parsers quote what they do not understand. That can be a password in any setting, because a backslash at the end of a
+     * line joins the next one to it. So only the names of the settings that the message is about leave the broker.
+     */
+    private static String withoutText(Exception invalid, Map<String, String> written) {
         String message = String.valueOf(invalid.getMessage());
-        return message.startsWith(SaslConfigs.SASL_JAAS_CONFIG) && invalid.getCause() != null
-                ? SaslConfigs.SASL_JAAS_CONFIG
-                        + " does not have the form MODULE required username=\"NAME\" password=\"PASSWORD\";"
-                : message;
+        if (message.startsWith(SaslConfigs.SASL_JAAS_CONFIG) && invalid.getCause() != null) {
+            return SaslConfigs.SASL_JAAS_CONFIG
+                    + " does not have the form MODULE required username=\"NAME\" password=\"PASSWORD\";";
+        }
+        List<String> names = Stream.concat(
+                        AdminClientConfig.configNames().stream(), ClientProperties.namesOfFiles().stream())
+                .filter(name -> message.contains(name)
+                        || (name.endsWith(".location")
+                                && written.containsKey(name)
+                                && message.contains(written.get(name).strip())))
+                .sorted()
+                .toList();
+        return names.isEmpty() ? "its settings for TLS or SASL are not valid" : "check " + String.join(" and ", names);
     }
 
     private ConnectionOptions connection(Map<String, String> settings) {
@@ -85,9 +115,6 @@ public record SourceFiles(Path folder, int batchBytesMax) {
     }
 
     private static List<ConnectionOptions.Address> bootstrap(String addresses) {
-        if (addresses.isBlank()) {
-            throw new IllegalArgumentException("bootstrap.servers is not set");
-        }
         return Stream.of(addresses.split(","))
                 .map(address ->
                         ConnectionOptions.Address.parse(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, address.strip()))

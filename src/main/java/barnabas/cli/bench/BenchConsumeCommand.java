@@ -9,6 +9,7 @@ import barnabas.cli.common.Terminal;
 import barnabas.cli.common.TopicMetadata;
 import barnabas.client.Consumer;
 import barnabas.client.Subscriptions;
+import barnabas.input.ShellWords;
 import barnabas.model.StartPosition;
 import java.time.Duration;
 import java.util.Map;
@@ -54,8 +55,9 @@ final class BenchConsumeCommand extends KafkaCommand {
                             },
                             streams.system()));
             if (meter.records() == 0) {
-                throw CommandFailure.failed("Topic '" + options.topic()
-                        + "' has no records: send some with `barnabas bench produce " + options.topic() + "`.");
+                throw CommandFailure.failed(
+                        "Topic '" + options.topic() + "' has no records: send some with `barnabas bench produce "
+                                + ShellWords.last(options.topic()) + "`.");
             }
             BenchMeter.Result result = meter.result("consume", options.topic());
             terminal.print(format.of(result, () -> result.text("Read")));

@@ -8,6 +8,7 @@ import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.config.ConfigException;
 import barnabas.events.Printable;
+import barnabas.input.ShellWords;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.server.Recovery;
@@ -15,10 +16,7 @@ import barnabas.server.Recovery.PartitionPlan;
 import barnabas.server.Recovery.Verdict;
 import barnabas.server.RecoveryStore;
 import barnabas.server.config.NodeConfig;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -149,7 +147,8 @@ final class ClusterRecoverCommand extends Subcommand {
         PartitionId partition = lostHistory.partition();
         return "The store has records of " + partition + " up to offset " + (lostHistory.endOffset() - 1)
                 + " that this broker lacks. Restore them " + deadline(lostHistory) + ": barnabas remote restore "
-                + partition.topic() + " --as NAME --history " + lostHistory.history() + " --config " + config;
+                + ShellWords.quoted(partition.topic()) + " --as NAME --history " + lostHistory.history() + " --config "
+                + ShellWords.quoted(String.valueOf(config));
     }
 
     private static String deadline(RecoveryStore.LostHistory history) {

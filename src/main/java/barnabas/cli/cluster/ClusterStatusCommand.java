@@ -1,9 +1,9 @@
 package barnabas.cli.cluster;
 
-import barnabas.cli.common.ReplicaSizes;
 import barnabas.cli.common.ExpectedReplicas;
 import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.KafkaCommand;
+import barnabas.cli.common.ReplicaSizes;
 import barnabas.cli.common.Table;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.Topics;

@@ -171,7 +171,8 @@ public abstract class ConfigCommand extends KafkaCommand {
                 .toList();
         try {
             admin.incrementalAlterConfigs(
-                            Map.of(owner().resource(), operations), new AlterConfigsOptions().validateOnly(validateOnly))
+                            Map.of(owner().resource(), operations),
+                            new AlterConfigsOptions().validateOnly(validateOnly))
                     .all()
                     .get();
         } catch (ExecutionException e) {

@@ -59,7 +59,8 @@ record LossQuery(Admin admin, ConfigResource owner, List<ConfigCommand.Entry> ch
 
     private List<String> ofDefaults() throws InterruptedException, ExecutionException {
         boolean ofAll = owner.name().isEmpty();
-        String broker = ofAll ? admin.describeCluster().nodes().get().iterator().next().idString() : owner.name();
+        String broker =
+                ofAll ? admin.describeCluster().nodes().get().iterator().next().idString() : owner.name();
         BrokerConfigLayers now = layers(describe(new ConfigResource(ConfigResource.Type.BROKER, broker)));
         // What is set for one broker would hide what the others delete.
         BrokerConfigLayers before = ofAll ? new BrokerConfigLayers(Map.of(), now.cluster(), now.node()) : now;
@@ -94,19 +95,26 @@ record LossQuery(Admin admin, ConfigResource owner, List<ConfigCommand.Entry> ch
     private SortedMap<String, List<String>> count(Map<String, RecordLosses> byTopic, ReplicaSizes sizes)
             throws InterruptedException {
         Map<String, List<TopicPartition>> partitions = new HashMap<>();
-        for (var topic : admin.describeTopics(byTopic.keySet()).topicNameValues().entrySet()) {
-            known(topic.getValue()).ifPresent(found -> partitions.put(found.name(), found.partitions().stream()
-                    .map(partition -> new TopicPartition(found.name(), partition.partition()))
-                    .toList()));
+        for (var topic :
+                admin.describeTopics(byTopic.keySet()).topicNameValues().entrySet()) {
+            known(topic.getValue())
+                    .ifPresent(found -> partitions.put(
+                            found.name(),
+                            found.partitions().stream()
+                                    .map(partition -> new TopicPartition(found.name(), partition.partition()))
+                                    .toList()));
         }
-        List<TopicPartition> all = partitions.values().stream().flatMap(List::stream).toList();
+        List<TopicPartition> all =
+                partitions.values().stream().flatMap(List::stream).toList();
         long now = System.currentTimeMillis();
         ListOffsetsResult starts = offsets(all, partition -> OffsetSpec.earliest());
         ListOffsetsResult ends = offsets(all, partition -> OffsetSpec.latest());
-        ListOffsetsResult kept = offsets(all, partition -> Optional.ofNullable(byTopic.get(partition.topic()))
-                .map(losses -> losses.keptFromMs(now))
-                .map(OffsetSpec::forTimestamp)
-                .orElse(OffsetSpec.earliest()));
+        ListOffsetsResult kept = offsets(
+                all,
+                partition -> Optional.ofNullable(byTopic.get(partition.topic()))
+                        .map(losses -> losses.keptFromMs(now))
+                        .map(OffsetSpec::forTimestamp)
+                        .orElse(OffsetSpec.earliest()));
         Map<TopicPartition, Long> bytes = sizes.largest();
         SortedMap<String, List<String>> sentences = new TreeMap<>();
         for (Map.Entry<String, RecordLosses> topic : byTopic.entrySet()) {
@@ -117,7 +125,8 @@ record LossQuery(Admin admin, ConfigResource owner, List<ConfigCommand.Entry> ch
                 Long end = offset(ends, partition);
                 Long firstKept = offset(kept, partition);
                 if (start != null && end != null && firstKept != null) {
-                    told.add(new RecordLosses.Partition(start, firstKept < 0 ? end : firstKept, end, bytes.get(partition)));
+                    told.add(new RecordLosses.Partition(
+                            start, firstKept < 0 ? end : firstKept, end, bytes.get(partition)));
                 }
             }
             // A topic that cannot be described has at least one partition.
@@ -132,8 +141,11 @@ record LossQuery(Admin admin, ConfigResource owner, List<ConfigCommand.Entry> ch
                 new ListOffsetsOptions().timeoutMs(OFFSETS_TIMEOUT_MS));
     }
 
-    private static @Nullable Long offset(ListOffsetsResult offsets, TopicPartition partition) throws InterruptedException {
-        return known(offsets.partitionResult(partition)).map(found -> found.offset()).orElse(null);
+    private static @Nullable Long offset(ListOffsetsResult offsets, TopicPartition partition)
+            throws InterruptedException {
+        return known(offsets.partitionResult(partition))
+                .map(found -> found.offset())
+                .orElse(null);
     }
 
     private ReplicaSizes sizes() throws InterruptedException, ExecutionException {
@@ -141,15 +153,22 @@ record LossQuery(Admin admin, ConfigResource owner, List<ConfigCommand.Entry> ch
     }
 
     private Config describe(ConfigResource resource) throws InterruptedException, ExecutionException {
-        return admin.describeConfigs(List.of(resource), withLayers()).all().get().values().iterator().next();
+        return admin.describeConfigs(List.of(resource), withLayers())
+                .all()
+                .get()
+                .values()
+                .iterator()
+                .next();
     }
 
     private Map<String, Config> describeTopics(Set<String> names) throws InterruptedException {
-        List<ConfigResource> topics =
-                names.stream().map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name)).toList();
+        List<ConfigResource> topics = names.stream()
+                .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+                .toList();
         Map<String, Config> configs = new HashMap<>();
         for (var topic : admin.describeConfigs(topics, withLayers()).values().entrySet()) {
-            known(topic.getValue()).ifPresent(config -> configs.put(topic.getKey().name(), config));
+            known(topic.getValue())
+                    .ifPresent(config -> configs.put(topic.getKey().name(), config));
         }
         return configs;
     }

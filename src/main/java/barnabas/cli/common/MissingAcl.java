@@ -1,6 +1,7 @@
 package barnabas.cli.common;
 
 import barnabas.events.Printable;
+import barnabas.input.ShellWords;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -79,10 +80,15 @@ public final class MissingAcl {
                 name.equals("group config") && changesSettings(command) ? "alter_configs" : operation(kind, name);
         String operation = failure instanceof Needs needs ? needs.operation : usual;
         String user = user(command);
-        String resource = kind.equals("cluster") ? "" : " '" + Printable.of(resource(cause, kind, command)) + "'";
-        return Optional.of("The user '" + user + "' needs " + operation.toUpperCase(Locale.ROOT) + " on the " + kind
-                + resource + ". An administrator allows it with: barnabas acl create --user '" + user + "' --operation "
-                + operation + " --" + kind + resource);
+        Optional<String> resource =
+                kind.equals("cluster") ? Optional.empty() : Optional.of(resource(cause, kind, command));
+        return Optional.of(
+                Printable.of("The user '" + user + "' needs " + operation.toUpperCase(Locale.ROOT) + " on the " + kind
+                        + resource.map(named -> " '" + named + "'").orElse("")
+                        + ". An administrator allows it with: barnabas acl create --user " + ShellWords.quoted(user)
+                        + " --operation "
+                        + operation + " --" + kind
+                        + resource.map(named -> " " + ShellWords.quoted(named)).orElse("")));
     }
 
     private static boolean changesSettings(CommandSpec command) {

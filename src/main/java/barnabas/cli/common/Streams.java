@@ -100,8 +100,11 @@ public final class Streams implements AutoCloseable {
      * @param defaults those of the command; the user's settings take precedence
      */
     public TopicMetadata metadata(Map<String, String> defaults) {
-        Duration timeout = Duration.ofMillis(ClientConfigs.TIMEOUT_MS);
-        return new TopicMetadata(MetadataClient.create(consumerSettings(defaults), timeout, system));
+        return metadata(consumerSettings(defaults));
+    }
+
+    public TopicMetadata metadata(ConsumerSettings<byte[], byte[]> settings) {
+        return new TopicMetadata(MetadataClient.create(settings, Duration.ofMillis(ClientConfigs.TIMEOUT_MS), system));
     }
 
     @Override

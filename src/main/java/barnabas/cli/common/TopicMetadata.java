@@ -1,6 +1,7 @@
 package barnabas.cli.common;
 
 import barnabas.client.MetadataClient;
+import barnabas.input.ShellWords;
 import barnabas.model.StartPosition;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,8 @@ public final class TopicMetadata {
 
     private static CommandFailure unknown(String topic) {
         return CommandFailure.failed("Topic '" + topic
-                + "' does not exist: `barnabas topic list` shows all topics, `barnabas topic create " + topic
+                + "' does not exist: `barnabas topic list` shows all topics, `barnabas topic create "
+                + ShellWords.last(topic)
                 + "` creates it.");
     }
 

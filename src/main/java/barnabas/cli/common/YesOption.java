@@ -6,7 +6,9 @@ import picocli.CommandLine.Option;
 
 /** A change that would delete records as a side effect is only made if the user confirms it. */
 public final class YesOption {
-    @Option(names = "--yes", description = "Do not ask if a setting would delete records, or is a bare number of milliseconds")
+    @Option(
+            names = "--yes",
+            description = "Do not ask if a setting would delete records, or is a bare number of milliseconds")
     private boolean yes;
 
     boolean isGiven() {

@@ -2,6 +2,7 @@ package barnabas.cli.group;
 
 import barnabas.cli.common.ConfigCommand;
 import barnabas.cli.common.Terminal;
+import barnabas.input.ShellWords;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
@@ -37,7 +38,7 @@ final class GroupConfigCommand extends ConfigCommand {
                 new ConfigResource(ConfigResource.Type.GROUP, group),
                 "group",
                 "group '" + group + "'",
-                "group config " + group);
+                "group config " + ShellWords.last(group));
     }
 
     @Override

@@ -6,6 +6,7 @@ import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.ManagementOptions;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
+import barnabas.input.ShellWords;
 import barnabas.management.mirrors.MirrorViews.CreatedMirror;
 import java.io.IOException;
 import java.util.Map;
@@ -64,7 +65,7 @@ final class MirrorCreateCommand extends Subcommand {
                 count == 0
                         ? "It has no topic to copy yet, and looks for new ones every five seconds.\n"
                         : "It copies " + count + (count == 1 ? " topic" : " topics")
-                                + ": see `barnabas mirror describe " + created.name() + "`.\n");
+                                + ": see `barnabas mirror describe " + ShellWords.last(created.name()) + "`.\n");
         created.conflicts()
                 .forEach(topic -> text.append(topic).append(" is not copied, because a topic has this name here.\n"));
         return text.toString();

@@ -3,6 +3,7 @@ package barnabas.cli.monitor;
 import barnabas.cli.common.PartitionName;
 import barnabas.events.Durations;
 import barnabas.events.Printable;
+import barnabas.input.ShellWords;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -41,15 +42,16 @@ final class BlockingTransaction {
                     + (open.path("twoPhaseCommit").asBoolean()
                             ? ". It waits for the external coordinator of a two-phase commit. If that is lost, find out"
                                     + " what it has decided before you end the transaction with"
-                                    + " `barnabas transaction abort " + id + "`."
-                            : ". `barnabas transaction abort " + id + "` ends it.");
+                                    + " `barnabas transaction abort " + ShellWords.last(id) + "`."
+                            : ". `barnabas transaction abort " + ShellWords.last(id) + "` ends it.");
         }
         return "a transaction of " + producer
                 + (open.path("hanging").asBoolean()
                         ? " that no coordinator knows. Its last record is from "
                                 + since(open.path("lastWriteMs").asLong(), nowMs, zone)
                                 + ". The brokers abort it within half an hour (transactions.repair). `kafka-transactions"
-                                + " abort --topic " + target.topic() + " --partition " + target.partition()
+                                + " abort --topic " + ShellWords.quoted(target.topic()) + " --partition "
+                                + target.partition()
                                 + " --start-offset " + open.path("firstOffset").asLong() + "` ends it now."
                         : ". Its coordinator cannot be asked, or this user may not see it.");
     }

@@ -2,6 +2,7 @@ package barnabas.cli.monitor;
 
 import barnabas.cli.common.BootstrapAddress;
 import barnabas.cli.common.Topics;
+import barnabas.input.ShellWords;
 import barnabas.management.doctor.DoctorReport;
 import barnabas.management.doctor.DoctorReport.Affected;
 import java.io.IOException;
@@ -59,7 +60,8 @@ record ClientChecks(DoctorReport findings) {
                     "replicas of broker " + broker,
                     offline.size() + " are offline although the broker runs: "
                             + Affected.all(offline).abbreviated(),
-                    "`barnabas why " + offline.first() + "` shows the reason: a full or damaged disk, or a leader"
+                    "`barnabas why " + ShellWords.last(String.valueOf(offline.first()))
+                            + "` shows the reason: a full or damaged disk, or a leader"
                             + " with other committed records, for which `barnabas cluster recover` is made");
         }
     }

@@ -9,16 +9,12 @@ import barnabas.cli.common.Terminal;
 import barnabas.cli.common.TopicMetadata;
 import barnabas.cli.schema.SchemasOption;
 import barnabas.client.AutoSubscription;
+import barnabas.client.ConsumerSettings;
 import barnabas.client.Subscriptions;
-import barnabas.events.Printable;
-import barnabas.format.DecodedRecord;
 import barnabas.format.RecordDecoder;
-import barnabas.management.messages.RecordJson;
+import barnabas.input.ShellWords;
 import barnabas.model.StartPosition;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +34,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "consume",
         description = {
             "Write the value of each record as a line to the standard output.",
-            "Values are written byte for byte, each followed by a newline. Records of a partition keep their order. The"
+            "Values are written byte for byte, each followed by a newline. A terminal gets control characters as escapes. Records of a partition keep their order. Those of aborted transactions are left out, unless -X isolation.level=read_uncommitted is given. The"
                     + " command runs until Ctrl-C unless an option ends it. With --schemas, a value that names a schema is written as JSON."
         },
         footer = {
@@ -52,8 +48,7 @@ import picocli.CommandLine.TypeConversionException;
             "  barnabas consume orders --from @2026-01-31T12:00:00Z --max 10 --format json"
         })
 public final class ConsumeCommand extends KafkaCommand {
-    private static final int BUFFER_BYTES = 64 * 1024;
-    private static final int WARNINGS_MAX = 10;
+    private static final String ISOLATION = ConsumerConfig.ISOLATION_LEVEL_CONFIG;
     private static final StartPosition BEGINNING = new StartPosition.Beginning();
 
     @Parameters(paramLabel = "TOPIC", description = "The name of the topic")
@@ -87,7 +82,10 @@ public final class ConsumeCommand extends KafkaCommand {
                     "Read as a member of this share group, and accept each record when it is written. A new group begins at the end, unless its share.auto.offset.reset says otherwise")
     private @Nullable String queue;
 
-    @Option(names = "--exit-at-end", description = "End after the records that exist when the command starts")
+    @Option(
+            names = "--exit-at-end",
+            description =
+                    "End after the records that exist when the command starts. Fail if some of them are deleted first, or if an open transaction still hides them after 10 s")
     private boolean exitAtEnd;
 
     @Option(
@@ -101,9 +99,6 @@ public final class ConsumeCommand extends KafkaCommand {
     @Mixin
     private final SchemasOption schemas = new SchemasOption();
 
-    /** Null without {@code --schemas}. */
-    private @Nullable RecordDecoder decoder;
-
     public ConsumeCommand(Terminal terminal) {
         super(terminal);
     }
@@ -116,29 +111,45 @@ public final class ConsumeCommand extends KafkaCommand {
         if (max != null && max < 0) {
             throw CommandFailure.usage("--max " + max + " is negative: give the number of records to read.");
         }
-        decoder = schemas.connect(connection)
-                .map(source -> new RecordDecoder(source, RecordDecoder.Limits.DEFAULT, System::nanoTime))
-                .orElse(null);
         if (queue != null) {
             return readQueue(queue);
         }
-        if (group != null) {
-            return readInGroup();
+        boolean fromBeginningOrEnd = start() instanceof StartPosition.Beginning || start() instanceof StartPosition.End;
+        if (group != null && (partition != null || !fromBeginningOrEnd)) {
+            throw CommandFailure.usage("With --group, the group determines the partitions and offsets: leave out"
+                    + " --partition, and use `barnabas group seek` in place of --from OFFSET.");
         }
-        try (Streams streams = connection.streams(settings());
-                var progress = new Progress(terminal, "Reading", -1, !terminal.outIsTerminal())) {
-            TopicMetadata metadata = streams.metadata(Map.of());
-            Set<TopicPartition> partitions = metadata.require(topic, partition);
-            if (max == null || max > 0) {
-                var sink = new Printing(terminal.out(), progress);
-                var reader = new TopicReader(streams, topic, metadata.starts(partitions, start()));
-                if (exitAtEnd) {
-                    reader.readTo(metadata.ends(partitions), sink);
-                } else {
-                    reader.readOn(sink);
-                }
-            }
+        try (Streams streams = connection.streams(settings())) {
+            read(streams);
             return 0;
+        }
+    }
+
+    private void read(Streams streams) throws InterruptedException {
+        ConsumerSettings<byte[], byte[]> settings = streams.consumerSettings(Map.of(ISOLATION, "read_committed"));
+        boolean marks =
+                format == Format.JSON && !settings.getProperty(ISOLATION).equalsIgnoreCase("read_committed");
+        // Behind an open transaction, the end of the log is further than a consumer of committed records is told.
+        TopicMetadata logs = streams.metadata(settings.withProperty(ISOLATION, "read_uncommitted"));
+        Set<TopicPartition> partitions = logs.require(topic, partition);
+        try (var sink = new Printing(marks)) {
+            if (sink.hasEnough()) {
+                return;
+            }
+            var missing = new MissingRecords(terminal.err(), logs.starts(partitions, BEGINNING));
+            var reporting = settings.withOffsetResetListener(missing);
+            Map<TopicPartition, Long> starts = group == null ? logs.starts(partitions, start()) : Map.of();
+            Map<TopicPartition, Long> ends =
+                    exitAtEnd ? missing.awaitReadable(logs.ends(partitions), streams.metadata(settings)) : null;
+            if (group != null) {
+                AutoSubscription all = Subscriptions.topics(topic);
+                GroupReader.read(streams, reporting, ends == null ? all : all.until(ends), sink);
+            } else if (ends == null) {
+                new TopicReader(streams, reporting, topic, starts).readOn(sink);
+            } else {
+                new TopicReader(streams, reporting, topic, starts).readTo(ends, sink);
+            }
+            missing.requireNone(sink.hasEnough());
         }
     }
 
@@ -152,7 +163,7 @@ public final class ConsumeCommand extends KafkaCommand {
         if (group != null) {
             settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
         }
-        if (from != null) {
+        if (from != null || group == null) {
             // Without a group, this applies if records are deleted before they are read.
             boolean latest = group != null && from instanceof StartPosition.End;
             settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, latest ? "latest" : "earliest");
@@ -160,32 +171,11 @@ public final class ConsumeCommand extends KafkaCommand {
         return settings;
     }
 
-    private int readInGroup() throws InterruptedException {
-        boolean fromBeginningOrEnd = start() instanceof StartPosition.Beginning || start() instanceof StartPosition.End;
-        if (partition != null || !fromBeginningOrEnd) {
-            throw CommandFailure.usage("With --group, the group determines the partitions and offsets: leave out"
-                    + " --partition, and use `barnabas group seek` in place of --from OFFSET.");
-        }
-        try (Streams streams = connection.streams(settings());
-                var progress = new Progress(terminal, "Reading", -1, !terminal.outIsTerminal())) {
-            TopicMetadata metadata = streams.metadata(Map.of());
-            Set<TopicPartition> partitions = metadata.require(topic, null);
-            if (max == null || max > 0) {
-                AutoSubscription all = Subscriptions.topics(topic);
-                GroupReader.read(
-                        streams,
-                        exitAtEnd ? all.until(metadata.ends(partitions)) : all,
-                        new Printing(terminal.out(), progress));
-            }
-            return 0;
-        }
-    }
-
     private int readQueue(String shareGroup) throws InterruptedException {
         if (from != null) {
             throw CommandFailure.usage(
-                    "With --queue, the group determines where to start: leave out --from. A new group begins at the first record after `barnabas group config "
-                            + shareGroup + " --set share.auto.offset.reset=earliest`.");
+                    "With --queue, the group determines where to start: leave out --from. A new group begins at the first record after `barnabas group config --set share.auto.offset.reset=earliest "
+                            + ShellWords.last(shareGroup) + "`.");
         }
         if (group != null || partition != null || exitAtEnd) {
             throw CommandFailure.usage(
@@ -195,25 +185,33 @@ public final class ConsumeCommand extends KafkaCommand {
         Map<String, String> settings =
                 Map.of(ConsumerConfig.GROUP_ID_CONFIG, shareGroup, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "latest");
         try (Streams streams = connection.streams(settings);
-                var progress = new Progress(terminal, "Reading", -1, !terminal.outIsTerminal())) {
+                var sink = new Printing(false)) {
             streams.metadata(Map.of()).require(topic, null);
-            if (max == null || max > 0) {
-                QueueReader.read(streams, topic, new Printing(terminal.out(), progress), terminal.err());
+            if (!sink.hasEnough()) {
+                QueueReader.read(streams, topic, sink, terminal.err());
             }
             return 0;
         }
     }
 
     /** Writes each record as soon as it arrives. */
-    private final class Printing implements RecordSink {
-        private final OutputStream out;
+    private final class Printing implements RecordSink, AutoCloseable {
+        private final RecordPrinter printer;
         private final Progress progress;
         private long count;
-        private long undecoded;
 
-        Printing(OutputStream out, Progress progress) {
-            this.out = new BufferedOutputStream(out, BUFFER_BYTES);
-            this.progress = progress;
+        /** @param marks whether records that are not committed are marked */
+        Printing(boolean marks) throws InterruptedException {
+            RecordDecoder decoder = schemas.connect(connection)
+                    .map(source -> new RecordDecoder(source, RecordDecoder.Limits.DEFAULT, System::nanoTime))
+                    .orElse(null);
+            this.printer =
+                    new RecordPrinter(terminal, format, decoder, marks ? new TransactionOutcomes(connection) : null);
+            this.progress = new Progress(terminal, "Reading", -1, !terminal.outIsTerminal());
+        }
+
+        boolean hasEnough() {
+            return count >= max();
         }
 
         @Override
@@ -228,40 +226,19 @@ public final class ConsumeCommand extends KafkaCommand {
 
         @Override
         public void take(ConsumerRecord<byte[], byte[]> record) throws IOException {
-            DecodedRecord decoded = decoder == null ? DecodedRecord.NONE : decoder.decode(record);
-            DecodedRecord.Part value = decoded.value();
-            if (format == Format.JSON) {
-                out.write(RecordJson.of(record, decoded));
-            } else if (value != null && value.json() != null) {
-                out.write((value.json() + "\n").getBytes(StandardCharsets.UTF_8));
-            } else {
-                if (value != null) {
-                    warnOfUndecoded(record, String.valueOf(value.failure()));
-                }
-                // A record without a value (a tombstone) becomes an empty line. Only JSON distinguishes it from an
-                // empty value.
-                if (record.value() != null) {
-                    out.write(record.value());
-                }
-                out.write('\n');
-            }
+            printer.print(record);
             progress.update(++count);
-        }
-
-        private void warnOfUndecoded(ConsumerRecord<byte[], byte[]> record, String failure) {
-            if (++undecoded <= WARNINGS_MAX) {
-                terminal.err()
-                        .println("The value at " + topic + "-" + record.partition() + "@" + record.offset()
-                                + " is printed as it is stored. " + Printable.of(failure)
-                                + (undecoded == WARNINGS_MAX
-                                        ? " Further such values are only reported with --format json."
-                                        : ""));
-            }
         }
 
         @Override
         public void flush() throws IOException {
-            out.flush();
+            printer.flush();
+        }
+
+        @Override
+        public void close() {
+            progress.close();
+            printer.close();
         }
     }
 

@@ -7,10 +7,10 @@ import barnabas.client.AutoSubscription;
 import barnabas.client.Consumer;
 import barnabas.client.ConsumerMessage;
 import barnabas.client.ConsumerMessage.CommittableMessage;
+import barnabas.client.ConsumerSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -29,12 +29,14 @@ final class GroupReader {
      * Reads until the sink has enough records, or to the end of the subscription. On Ctrl-C it leaves the group, so
      * that the other members need not wait for a session timeout.
      *
-     * @param streams with the group in their settings
+     * @param settings with the group
      */
-    static void read(Streams streams, AutoSubscription subscription, RecordSink sink) throws InterruptedException {
+    static void read(
+            Streams streams, ConsumerSettings<byte[], byte[]> settings, AutoSubscription subscription, RecordSink sink)
+            throws InterruptedException {
         awaitEnd(
                 streams,
-                Consumer.committableSource(streams.consumerSettings(Map.of()), subscription)
+                Consumer.committableSource(settings, subscription)
                         .via(sink.flow(CommittableMessage::record))
                         .mapAsync(1, GroupReader::commit)
                         .toMat(Sink.<Done>ignore(), Consumer::createDrainingControl)

@@ -4,6 +4,7 @@ import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ErrorMessages;
 import barnabas.cli.common.SendWindow;
 import barnabas.client.SendProducer;
+import barnabas.input.ShellWords;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
@@ -145,7 +146,7 @@ final class LineSender {
 
     /** Explains why nothing can be written to a topic. */
     static String describeMissingTopic(String topic) {
-        return "there was no response about topic '" + topic + "' in time; check with `barnabas topic describe " + topic
-                + "` whether it exists and has a leader";
+        return "there was no response about topic '" + topic + "' in time; check with `barnabas topic describe "
+                + ShellWords.last(topic) + "` whether it exists and has a leader";
     }
 }

@@ -6,8 +6,10 @@ import barnabas.cli.common.ClientConfigs;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.Streams;
 import barnabas.client.Consumer;
+import barnabas.client.ConsumerSettings;
 import barnabas.client.ManualSubscription;
 import barnabas.client.Subscriptions;
+import barnabas.input.ShellWords;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -26,12 +28,18 @@ final class TopicReader {
     private static final long POLL_MS = 500;
 
     private final Streams streams;
+    private final ConsumerSettings<byte[], byte[]> settings;
     private final String topic;
     private final Map<TopicPartition, Long> starts;
 
     /** @param starts the first offset to read in each partition */
-    TopicReader(Streams streams, String topic, Map<TopicPartition, Long> starts) {
+    TopicReader(
+            Streams streams,
+            ConsumerSettings<byte[], byte[]> settings,
+            String topic,
+            Map<TopicPartition, Long> starts) {
         this.streams = streams;
+        this.settings = settings;
         this.topic = topic;
         this.starts = starts;
     }
@@ -57,7 +65,8 @@ final class TopicReader {
                 if (watched.isStalled(System.nanoTime())) {
                     throw CommandFailure.failed(
                             "Nothing arrived from topic '" + topic + "' for " + STALL_TIMEOUT.toSeconds()
-                                    + " s although it has more records: check with `barnabas topic describe " + topic
+                                    + " s although it has more records: check with `barnabas topic describe "
+                                    + ShellWords.last(topic)
                                     + "` whether each partition has a leader.");
                 }
             } catch (ExecutionException failed) {
@@ -68,7 +77,7 @@ final class TopicReader {
     }
 
     private CompletionStage<Done> run(ManualSubscription subscription, RecordSink sink) {
-        return Consumer.plainSource(streams.consumerSettings(Map.of()), subscription)
+        return Consumer.plainSource(settings, subscription)
                 .via(sink.flow(record -> record))
                 .runWith(Sink.ignore(), streams.system());
     }

@@ -141,7 +141,7 @@ public final class VerifyCommand extends KafkaCommand {
         long started = System.nanoTime();
         try (var expected = new ExpectedLines(input, starts.size());
                 var progress = new Progress(terminal, "Reading", input.lines(), true)) {
-            new TopicReader(streams, topic, starts).readTo(ends, new RecordSink() {
+            new TopicReader(streams, streams.consumerSettings(Map.of()), topic, starts).readTo(ends, new RecordSink() {
                 @Override
                 public void take(ConsumerRecord<byte[], byte[]> record) throws IOException {
                     expected.verifyNext(record.partition(), record.offset(), record.value());

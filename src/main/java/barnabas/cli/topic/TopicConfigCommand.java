@@ -3,6 +3,7 @@ package barnabas.cli.topic;
 import barnabas.cli.common.ConfigCommand;
 import barnabas.cli.common.Terminal;
 import barnabas.cli.common.TopicMetadata;
+import barnabas.input.ShellWords;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
@@ -38,7 +39,7 @@ final class TopicConfigCommand extends ConfigCommand {
                 new ConfigResource(ConfigResource.Type.TOPIC, topic),
                 "topic",
                 "topic '" + topic + "'",
-                "topic config " + topic);
+                "topic config " + ShellWords.last(topic));
     }
 
     @Override

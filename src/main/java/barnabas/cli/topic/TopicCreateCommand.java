@@ -1,12 +1,11 @@
 package barnabas.cli.topic;
 
-import picocli.CommandLine.Mixin;
-import barnabas.cli.common.YesOption;
-import barnabas.config.DoubtfulTimes;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ConfigCommand;
 import barnabas.cli.common.KafkaCommand;
 import barnabas.cli.common.Terminal;
+import barnabas.cli.common.YesOption;
+import barnabas.config.DoubtfulTimes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -71,7 +71,8 @@ final class TopicCreateCommand extends KafkaCommand {
         requirePositive("--partitions", partitions);
         requirePositive("--replication-factor", replicationFactor);
         Map<String, String> settings = ConfigCommand.withoutUnits(configs);
-        yes.confirm(terminal, DoubtfulTimes.retentionWithoutUnit(configs).stream().toList());
+        yes.confirm(
+                terminal, DoubtfulTimes.retentionWithoutUnit(configs).stream().toList());
         try (Admin admin = connection.admin()) {
             CreateTopicsResult created = admin.createTopics(topics.stream()
                     .map(topic -> new NewTopic(

@@ -1,6 +1,7 @@
 package barnabas.client.consume;
 
 import org.apache.kafka.common.TopicPartition;
+
 /**
  * How records are fetched.
  *

@@ -1,7 +1,5 @@
 package barnabas.client.consume;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import barnabas.client.net.Loop;
 import barnabas.client.net.RequestFailure;
 import java.util.Collection;
@@ -14,6 +12,8 @@ import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the offsets at which a consumer begins to read its partitions. After a change of the leader, it checks whether
@@ -87,7 +87,7 @@ final class Positions {
             owner.onLost(fetch, message, new NoOffsetForPartitionException(fetch.partition()));
         } else {
             boolean earliest = reset == ConsumeOptions.Reset.EARLIEST
- || (reset == ConsumeOptions.Reset.NOT_SET && fetch.offset() >= 0);
+                    || (reset == ConsumeOptions.Reset.NOT_SET && fetch.offset() >= 0);
             asked.put(fetch.partition(), earliest ? Locator.EARLIEST : Locator.LATEST);
         }
     }
@@ -107,8 +107,11 @@ final class Positions {
         long former = fetch.offset();
         fetch.readFrom(offset, epoch);
         if (former >= 0 && former != offset) {
-            LOG.warn("partition={} does not have offset={} any more, so the consumer continues at offset={}",
-                    fetch.partition(), former, offset);
+            LOG.warn(
+                    "partition={} does not have offset={} any more, so the consumer continues at offset={}",
+                    fetch.partition(),
+                    former,
+                    offset);
             jumps.onJump(fetch.partition(), former, offset);
         }
     }

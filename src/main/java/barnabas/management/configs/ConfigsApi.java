@@ -1,11 +1,5 @@
 package barnabas.management.configs;
 
-import barnabas.management.http.Confirmation;
-import akka.http.javadsl.model.HttpResponse;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import barnabas.config.RecordLosses;
 import static barnabas.management.http.Endpoint.GROUP_PATH;
 import static barnabas.management.http.Endpoint.TOPIC_PATH;
 import static barnabas.management.http.Endpoint.api;
@@ -22,6 +16,7 @@ import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 
 import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.PathMatcher0;
 import akka.http.javadsl.server.PathMatcher1;
 import akka.http.javadsl.server.Route;
@@ -34,10 +29,12 @@ import barnabas.config.ConfigDescriptions;
 import barnabas.config.ConfigEntry;
 import barnabas.config.ConfigEntry.Source;
 import barnabas.config.GroupConfigs;
+import barnabas.config.RecordLosses;
 import barnabas.config.TopicConfigs;
 import barnabas.config.TopicRows;
 import barnabas.controller.ControllerApi;
 import barnabas.management.groups.GroupResponders;
+import barnabas.management.http.Confirmation;
 import barnabas.management.http.ControllerRequests;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
@@ -54,7 +51,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes and changes the settings of topics, groups and the cluster, as DescribeConfigs and IncrementalAlterConfigs do. */
@@ -189,13 +189,15 @@ public final class ConfigsApi implements Subject {
             Function<Boolean, CompletionStage<?>> ask = validateOnly -> controller
                     .ask(request, api -> api.changeConfigs(changes, validateOnly, ControllerRequests.TIMEOUT))
                     .thenAccept(outcome -> ControllerRequests.requireDone(outcome, given.namedIn(outcome)));
-            Supplier<CompletionStage<HttpResponse>> make = () -> ask.apply(false).thenApply(done -> Json.ok(all(target, name)));
+            Supplier<CompletionStage<HttpResponse>> make =
+                    () -> ask.apply(false).thenApply(done -> Json.ok(all(target, name)));
             if (Confirmation.isGiven(request, body) && !dryRun) {
                 return make.get();
             }
             return ask.apply(true)
                     .thenCompose(valid -> deletions(Visitor.of(request), target, name, given))
-                    .thenApply(deletes -> Stream.concat(given.doubts().stream(), deletes.stream()).toList())
+                    .thenApply(deletes -> Stream.concat(given.doubts().stream(), deletes.stream())
+                            .toList())
                     .thenCompose(deletes -> {
                         if (dryRun) {
                             return CompletableFuture.completedFuture(Json.ok(new ConfigViews.CheckedConfigs(deletes)));
@@ -261,7 +263,8 @@ public final class ConfigsApi implements Subject {
 
     /** What is set for this broker alone does not count, because it would hide what the other brokers delete. */
     private CompletionStage<List<String>> deletionsByDefaults(Visitor visitor, GivenConfigs given) {
-        BrokerConfigLayers before = new BrokerConfigLayers(Map.of(), cluster.image().clusterConfigs(), nodeConfigs);
+        BrokerConfigLayers before =
+                new BrokerConfigLayers(Map.of(), cluster.image().clusterConfigs(), nodeConfigs);
         BrokerConfigLayers after = new BrokerConfigLayers(Map.of(), given.appliedTo(before.cluster()), nodeConfigs);
         Function<TopicImage, RecordLosses> lossesOf = topic -> new RecordLosses(
                 TopicConfigs.settings(topic.configs(), before), TopicConfigs.settings(topic.configs(), after));
@@ -269,6 +272,7 @@ public final class ConfigsApi implements Subject {
                 .filter(topic -> lossesOf.apply(topic).arePossible())
                 .collect(Collectors.partitioningBy(topic -> visitor.mayDescribe(TOPIC, topic.name())));
         return losses.describe(byVisibility.getOrDefault(true, List.of()), lossesOf)
-                .thenApply(byTopic -> RecordLosses.ofDefaults(byTopic, !byVisibility.getOrDefault(false, List.of()).isEmpty()));
+                .thenApply(byTopic -> RecordLosses.ofDefaults(
+                        byTopic, !byVisibility.getOrDefault(false, List.of()).isEmpty()));
     }
 }

@@ -41,7 +41,8 @@ public record GivenConfigs(Map<String, @Nullable String> values, List<String> do
             values.put(name, config.getValue().isNull() ? null : value(name, config.getValue()));
             typed.put(name, config.getValue().asText());
         }
-        return new GivenConfigs(values, DoubtfulTimes.retentionWithoutUnit(typed).stream().toList());
+        return new GivenConfigs(
+                values, DoubtfulTimes.retentionWithoutUnit(typed).stream().toList());
     }
 
     private static String value(String name, JsonNode value) {

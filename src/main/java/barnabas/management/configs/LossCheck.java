@@ -1,13 +1,8 @@
 package barnabas.management.configs;
 
-import java.util.function.Function;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.SortedMap;
-import java.util.Map;
-import java.util.Collection;
-import barnabas.config.RecordLosses;
 import barnabas.balance.UsageReport;
 import barnabas.broker.balance.RecentUsage;
+import barnabas.config.RecordLosses;
 import barnabas.management.groups.GroupResponders;
 import barnabas.management.groups.GroupsResponder.Extent;
 import barnabas.metadata.PartitionImage;
@@ -15,11 +10,16 @@ import barnabas.metadata.TopicImage;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Asks the leaders of a topic for what {@link RecordLosses} needs to know. Thread-safe. */
@@ -32,7 +32,8 @@ record LossCheck(GroupResponders offsets, RecentUsage usage) {
         SortedMap<String, List<String>> byTopic = new ConcurrentSkipListMap<>();
         return CompletableFuture.allOf(alike.entrySet().stream()
                         .filter(group -> group.getKey().arePossible())
-                        .map(group -> describeInto(byTopic, group.getValue(), group.getKey()).toCompletableFuture())
+                        .map(group -> describeInto(byTopic, group.getValue(), group.getKey())
+                                .toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> byTopic);
     }
@@ -49,21 +50,23 @@ record LossCheck(GroupResponders offsets, RecentUsage usage) {
                 .collect(Collectors.toSet());
         return offsets.extents(partitions, losses.keptFromMs(System.currentTimeMillis()))
                 .thenAcceptBoth(usage.of(brokers), (extents, reports) -> {
-            for (TopicImage topic : topics) {
-            List<RecordLosses.Partition> known = new ArrayList<>();
-            for (PartitionImage partition : topic.partitions()) {
-                Extent log = extents.get(new TopicPartition(topic.name(), partition.partition()));
-                UsageReport.Led led = reports.led(topic, partition);
-                if (log != null) {
-                    known.add(new RecordLosses.Partition(
-                            log.start(),
-                            Objects.requireNonNullElse(log.atTimestamp(), log.end()),
-                            log.end(),
-                            led == null ? null : led.bytes()));
-                }
-            }
-            byTopic.put(topic.name(), losses.describe(known, topic.partitions().size() - known.size()));
-            }
-        });
+                    for (TopicImage topic : topics) {
+                        List<RecordLosses.Partition> known = new ArrayList<>();
+                        for (PartitionImage partition : topic.partitions()) {
+                            Extent log = extents.get(new TopicPartition(topic.name(), partition.partition()));
+                            UsageReport.Led led = reports.led(topic, partition);
+                            if (log != null) {
+                                known.add(new RecordLosses.Partition(
+                                        log.start(),
+                                        Objects.requireNonNullElse(log.atTimestamp(), log.end()),
+                                        log.end(),
+                                        led == null ? null : led.bytes()));
+                            }
+                        }
+                        byTopic.put(
+                                topic.name(),
+                                losses.describe(known, topic.partitions().size() - known.size()));
+                    }
+                });
     }
 }

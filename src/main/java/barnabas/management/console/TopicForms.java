@@ -1,9 +1,9 @@
 package barnabas.management.console;
 
-import barnabas.management.http.Confirmation;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import barnabas.management.http.Api;
+import barnabas.management.http.Confirmation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package barnabas.management.doctor;
 
 import barnabas.events.Printable;
+import barnabas.input.ShellWords;
 import barnabas.management.mirrors.MirrorViews;
 import barnabas.management.mirrors.MirrorViews.Mirror;
 import barnabas.management.mirrors.MirrorViews.MirrorPartition;
@@ -35,7 +36,8 @@ record MirrorChecks(DoctorReport findings) {
     void check(Mirror mirror) {
         int before = findings.all().size();
         String what = "mirror " + mirror.mirror().name();
-        String describe = "`barnabas mirror describe " + mirror.mirror().name() + "`";
+        String describe =
+                "`barnabas mirror describe " + ShellWords.last(mirror.mirror().name()) + "`";
         mirror.fileFaults().stream()
                 .limit(NAMED_MAX)
                 .forEach(fault -> findings.addProblem(

@@ -1,6 +1,7 @@
 package barnabas.management.doctor;
 
 import barnabas.events.Printable;
+import barnabas.input.ShellWords;
 import barnabas.management.tiering.TieringViews;
 import barnabas.management.tiering.TieringViews.BrokerTiering;
 import barnabas.management.tiering.TieringViews.TieredPartition;
@@ -59,10 +60,11 @@ record StoreChecks(DoctorReport findings) {
     }
 
     private static String remedy(TieredPartition damaged) {
-        String verify = "`barnabas remote verify " + damaged.topic() + "`";
+        String verify = "`barnabas remote verify " + ShellWords.last(damaged.topic()) + "`";
         if (Conflict.OTHER_HISTORY.label().equals(damaged.conflict())) {
             return "the disks fill meanwhile. If the partition has one replica, stop its broker and run `barnabas cluster"
-                    + " recover --unsafe`. Otherwise, `barnabas remote restore " + damaged.topic() + "` saves the lost"
+                    + " recover --unsafe`. Otherwise, `barnabas remote restore " + ShellWords.last(damaged.topic())
+                    + "` saves the lost"
                     + " records. Then move each segment out of that folder whose second number, its end, is above "
                     + damaged.localStartOffset();
         }

@@ -21,8 +21,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,15 +73,30 @@ final class ClusterMessages {
 
     /** Adds to each message of a transaction how that has ended, if its partition's leader says so. Never fails. */
     CompletionStage<List<MessageViews.Message>> withOutcomes(TopicImage topic, List<MessageViews.Message> messages) {
+        Function<MessageViews.Message, Optional<Transactional>> question =
+                message -> Optional.ofNullable(message.producerId())
+                        .map(producer -> new Transactional(message.partition(), message.offset(), producer));
+        return outcomes(
+                        topic,
+                        messages.stream()
+                                .flatMap(message -> question.apply(message).stream())
+                                .toList())
+                .thenApply(outcomes -> messages.stream()
+                        .map(message -> question.apply(message)
+                                .map(outcomes::get)
+                                .map(outcome -> message.withOutcome(outcome.word()))
+                                .orElse(message))
+                        .toList());
+    }
+
+    /** How the transactions of these records have ended. Never fails. Those whose leader does not answer are left out. */
+    CompletionStage<Map<Transactional, TransactionOutcome>> outcomes(TopicImage topic, List<Transactional> records) {
         boolean allAnswer = cluster.image().featureLevel() >= MessagesResponder.OUTCOMES_LEVEL;
-        Map<BrokerId, Map<Integer, Transactional>> questions = new HashMap<>();
-        for (int index = 0; index < messages.size(); index++) {
-            MessageViews.Message message = messages.get(index);
-            BrokerId broker = allAnswer ? reader(topic, message.partition()) : cluster.self();
-            if (message.producerId() != null && broker != null) {
-                questions
-                        .computeIfAbsent(broker, first -> new LinkedHashMap<>())
-                        .put(index, new Transactional(message.partition(), message.offset(), message.producerId()));
+        Map<BrokerId, List<Transactional>> questions = new HashMap<>();
+        for (Transactional record : records) {
+            BrokerId broker = allAnswer ? reader(topic, record.partition()) : cluster.self();
+            if (broker != null) {
+                questions.computeIfAbsent(broker, first -> new ArrayList<>()).add(record);
             }
         }
         return Answers.of(
@@ -87,19 +104,14 @@ final class ClusterMessages {
                         broker -> service.<Outcomes>ask(
                                 broker,
                                 replyTo -> new MessagesResponder.FindOutcomes(
-                                        topic.name(),
-                                        List.copyOf(questions
-                                                .getOrDefault(broker, Map.of())
-                                                .values()),
-                                        replyTo)))
+                                        topic.name(), questions.getOrDefault(broker, List.of()), replyTo)))
                 .thenApply(answers -> {
-                    List<MessageViews.Message> all = new ArrayList<>(messages);
+                    Map<Transactional, TransactionOutcome> all = new HashMap<>();
                     answers.received().forEach((broker, answer) -> {
                         Iterator<String> outcomes = answer.outcomes().iterator();
                         questions
-                                .getOrDefault(broker, Map.of())
-                                .keySet()
-                                .forEach(place -> all.set(place, all.get(place).withOutcome(outcomes.next())));
+                                .getOrDefault(broker, List.of())
+                                .forEach(record -> all.put(record, TransactionOutcome.of(outcomes.next())));
                     });
                     return all;
                 });

@@ -1,5 +1,8 @@
 package barnabas.management.messages;
 
+import static barnabas.management.messages.Retries.deadlineAfter;
+import static barnabas.management.messages.Retries.isOver;
+
 import akka.Done;
 import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
@@ -35,8 +38,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.protocol.Errors;
@@ -54,11 +55,6 @@ final class MessageReader {
     private static final Duration READ_WITHIN = Duration.ofSeconds(5);
     private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(10);
 
-    private static final Duration STALLED_MAX = Duration.ofSeconds(10);
-
-    /** The pause before a leader is asked again that had no answer or nothing new. */
-    private static final Duration RETRY_BACKOFF = Duration.ofMillis(100);
-
     private static final Duration FOLLOWED_EVERY = Duration.ofMillis(500);
 
     private final ClusterView cluster;
@@ -66,6 +62,8 @@ final class MessageReader {
     private final Executor blocking;
     private final GroupResponders offsets;
     private final ClusterMessages messages;
+    private final Retries retries;
+    private final RangeReader ranges;
 
     MessageReader(ClusterView cluster, ActorSystem<?> system) {
         this.cluster = cluster;
@@ -73,6 +71,12 @@ final class MessageReader {
         this.blocking = system.dispatchers().lookup(DispatcherSelector.fromConfig(BLOCKING_DISPATCHER));
         this.offsets = new GroupResponders(cluster);
         this.messages = new ClusterMessages(cluster);
+        this.retries = new Retries(system.executionContext());
+        this.ranges = new RangeReader(cluster, messages, retries);
+    }
+
+    RangeReader ranges() {
+        return ranges;
     }
 
     /** Threads that may wait for a schema. They do none of the storage's work. */
@@ -101,54 +105,19 @@ final class MessageReader {
         });
     }
 
-    /**
-     * All records of a partition from {@code from} on and below {@code end}. The stream fails if the leader delivers
-     * nothing for too long. It decompresses, so run it on threads that may block.
-     */
-    Source<ConsumerRecord<byte[], byte[]>, NotUsed> range(TopicImage topic, int partition, long from, long end) {
-        return Source.unfoldAsync(
-                        from,
-                        offset -> offset >= end
-                                ? CompletableFuture.completedFuture(Optional.<Pair<Long, PartRecords>>empty())
-                                : readOn(topic, partition, offset, deadlineAfter(STALLED_MAX))
-                                        .thenApply(Optional::of))
-                .flatMapConcat(records -> Source.fromIterator(() -> records))
-                .map(ReadRecord::record)
-                .takeWhile(record -> record.offset() < end);
-    }
-
     /** The record at an offset. Fails with a {@link Refusal} if there is none. */
     CompletionStage<ConsumerRecord<byte[], byte[]>> one(TopicImage topic, int partition, long offset) {
         return logs(topic, List.of(partition), null)
                 .thenApply(logs -> Objects.requireNonNull(logs.get(partition)))
-                .thenCompose(log -> range(topic, partition, log.clamp(offset), log.clamp(offset + 1))
+                .thenCompose(log -> ranges.read(
+                                new RangeReader.Range(topic, partition, log.clamp(offset), log.clamp(offset + 1)),
+                                false)
+                        .map(RangeReader.Found::record)
                         .async(BLOCKING_DISPATCHER, 1)
                         .runWith(Sink.headOption(), system))
                 .thenApply(found -> found.orElseThrow(() -> new Refusal(
                         StatusCodes.NOT_FOUND,
                         "There is no message at offset " + offset + " of '" + topic.name() + "-" + partition + "'.")));
-    }
-
-    /** The offset behind the next batches, and their records. */
-    private CompletionStage<Pair<Long, PartRecords>> readOn(
-            TopicImage topic, int partition, long from, long untilNanos) {
-        return messages.read(topic, Map.of(partition, from)).thenCompose(parts -> {
-            // Leaders find the topic by its name, which a new topic may have by now.
-            if (cluster.image().topic(topic.id()) == null) {
-                throw Refusal.unknownTopic(topic.name());
-            }
-            for (Part part : parts) {
-                long next = PartRecords.next(part, from);
-                if (next > from || part.error() == Errors.CORRUPT_MESSAGE) {
-                    return CompletableFuture.completedFuture(
-                            Pair.create(next, new PartRecords(topic.name(), part, from)));
-                }
-            }
-            if (isOver(untilNanos)) {
-                throw unreadable(topic, partition);
-            }
-            return after(RETRY_BACKOFF, () -> readOn(topic, partition, from, untilNanos));
-        });
     }
 
     /** Adds to each message of a transaction how that has ended. */
@@ -189,15 +158,14 @@ final class MessageReader {
             if (isOver(untilNanos)) {
                 throw unreadable(topic, left.get(0));
             }
-            return after(RETRY_BACKOFF, () -> extents(topic, left, timeMs, untilNanos))
-                    .thenApply(more -> {
-                        known.putAll(more);
-                        return known;
-                    });
+            return retries.again(() -> extents(topic, left, timeMs, untilNanos)).thenApply(more -> {
+                known.putAll(more);
+                return known;
+            });
         });
     }
 
-    private static Refusal unreadable(TopicImage topic, int partition) {
+    static Refusal unreadable(TopicImage topic, int partition) {
         return new Refusal(
                 StatusCodes.SERVICE_UNAVAILABLE,
                 "The leader of '" + topic.name() + "-" + partition + "' does not respond. Try again.");
@@ -226,7 +194,7 @@ final class MessageReader {
                                 return gather(topic, gathering.nextRound(), gathering, decoder, untilNanos);
                             }
                             return next.equals(from)
-                                    ? after(RETRY_BACKOFF, () -> gather(topic, next, gathering, decoder, untilNanos))
+                                    ? retries.again(() -> gather(topic, next, gathering, decoder, untilNanos))
                                     : gather(topic, next, gathering, decoder, untilNanos);
                         },
                         blocking);
@@ -285,7 +253,7 @@ final class MessageReader {
                     .flatMapConcat(part -> Source.fromIterator(
                             () -> new PartRecords(topic.name(), part, from.getOrDefault(part.partition(), 0L))));
             var found = CompletableFuture.completedFuture(Optional.of(Pair.create(next, records)));
-            return next.equals(from) ? after(FOLLOWED_EVERY, () -> found) : found;
+            return next.equals(from) ? retries.after(FOLLOWED_EVERY, () -> found) : found;
         });
     }
 
@@ -317,7 +285,7 @@ final class MessageReader {
                                 new MessageViews.Produced(partition, written.offset()));
                     }
                     if (isSafeToRetry(written.error()) && !isOver(untilNanos)) {
-                        return after(RETRY_BACKOFF, () -> write(topic, partition, record, untilNanos));
+                        return retries.again(() -> write(topic, partition, record, untilNanos));
                     }
                     throw refused(topic, partition, written);
                 });
@@ -347,21 +315,5 @@ final class MessageReader {
                 record.value(),
                 record.headers().toArray());
         return builder.build().slice();
-    }
-
-    private static long deadlineAfter(Duration time) {
-        return System.nanoTime() + time.toNanos();
-    }
-
-    private static boolean isOver(long untilNanos) {
-        return System.nanoTime() - untilNanos >= 0;
-    }
-
-    private <T> CompletionStage<T> after(Duration pause, Supplier<CompletionStage<T>> step) {
-        return CompletableFuture.supplyAsync(
-                        step,
-                        CompletableFuture.delayedExecutor(
-                                pause.toMillis(), TimeUnit.MILLISECONDS, system.executionContext()))
-                .thenCompose(later -> later);
     }
 }

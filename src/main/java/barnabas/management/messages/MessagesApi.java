@@ -38,6 +38,7 @@ import barnabas.metadata.TopicImage;
 import barnabas.metrics.Meters;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -107,7 +108,7 @@ public final class MessagesApi implements Subject {
                 post(messages, topic -> requires(WRITE, TOPIC, topic, request -> write(request, topic))),
                 get(
                         messages.slash("download"),
-                        topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::download))),
+                        topic -> requires(READ, TOPIC, topic, request -> download(request, topic))),
                 get(
                         messages.slash("stream"),
                         topic -> requires(READ, TOPIC, topic, request -> query(request, topic, this::tail))));
@@ -141,8 +142,17 @@ public final class MessagesApi implements Subject {
         return Json.respondLater(asReader(() -> reader.read(topic, query, decoder)));
     }
 
-    private Route download(TopicImage topic, MessagesQuery query, RecordDecoder decoder) {
-        return completeWithFuture(downloads.download(topic, query, decoder));
+    private Route download(HttpRequest request, String name) {
+        Map<String, String> parameters = new HashMap<>(Parameters.of(request));
+        boolean committedOnly = switch (parameters.remove("isolation")) {
+            case null -> true;
+            case "read_committed" -> true;
+            case "read_uncommitted" -> false;
+            default -> throw Refusal.badField("isolation", "The isolation is read_committed or read_uncommitted.");
+        };
+        MessagesQuery query = MessagesQuery.parse(parameters);
+        return completeWithFuture(downloads.download(
+                existing(name, query.partition()), query, committedOnly, schemas.decoderFor(request)));
     }
 
     private <T> CompletionStage<T> asReader(Supplier<CompletionStage<T>> reading) {

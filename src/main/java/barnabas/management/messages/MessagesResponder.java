@@ -85,7 +85,7 @@ public final class MessagesResponder {
     /** Asks how the transactions of some records have ended. The response is {@link Outcomes}. */
     record FindOutcomes(String topic, List<Transactional> records, ActorRef<Outcomes> replyTo) implements Command {}
 
-    /** In the order of the records, with the words of {@link MessageViews.Message}. */
+    /** In the order of the records, with the words of {@link TransactionOutcome}. */
     record Outcomes(List<String> outcomes) implements Answer {}
 
     /** Appends a batch to a partition that this broker leads. The response is {@link Written}. */
@@ -128,8 +128,9 @@ public final class MessagesResponder {
                     CompletableFuture.runAsync(
                             () -> find.replyTo()
                                     .tell(new Outcomes(find.records().stream()
-                                            .map(record ->
-                                                    outcome(parts.replica(find.topic(), record.partition()), record))
+                                            .map(record -> outcome(
+                                                            parts.replica(find.topic(), record.partition()), record)
+                                                    .word())
                                             .toList())),
                             parts.blocking());
                     return Behaviors.same();
@@ -178,9 +179,9 @@ public final class MessagesResponder {
     }
 
     /** What a consumer with {@code read_committed} would learn of the record's batch. */
-    private static String outcome(@Nullable Replica replica, Transactional record) {
+    private static TransactionOutcome outcome(@Nullable Replica replica, Transactional record) {
         if (replica != null && record.offset() >= replica.snapshot().lastStableOffset()) {
-            return "pending";
+            return TransactionOutcome.PENDING;
         }
         FetchResult batch = replica == null
                 ? null
@@ -189,13 +190,13 @@ public final class MessagesResponder {
                 || batch.error() != Errors.NONE
                 || batch.abortedTransactions() == null
                 || batch.batches().size() == 0) {
-            return "unknown";
+            return TransactionOutcome.UNKNOWN;
         }
         return batch.abortedTransactions().stream()
                         .anyMatch(aborted ->
                                 aborted.producerId() == record.producerId() && aborted.firstOffset() <= record.offset())
-                ? "aborted"
-                : "committed";
+                ? TransactionOutcome.ABORTED
+                : TransactionOutcome.COMMITTED;
     }
 
     private static void write(Parts parts, Write write) {

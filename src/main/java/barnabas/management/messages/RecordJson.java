@@ -29,11 +29,19 @@ public final class RecordJson {
 
     /** Has further fields for a key or a value that names a schema. */
     public static byte[] of(ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded) {
+        return of(record, decoded, TransactionOutcome.COMMITTED);
+    }
+
+    /** Marks a record that a consumer of committed records would not get. */
+    public static byte[] of(ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded, TransactionOutcome outcome) {
         var json = new LinkedHashMap<String, Object>();
         json.put("topic", record.topic());
         json.put("partition", record.partition());
         json.put("offset", record.offset());
         json.put("timestamp", record.timestamp());
+        if (outcome != TransactionOutcome.COMMITTED) {
+            json.put("transaction", outcome.word());
+        }
         record.deliveryCount().ifPresent(count -> json.put("deliveryCount", count));
         putBytes(json, "key", record.key());
         putDecoded(json, "key", decoded.key());

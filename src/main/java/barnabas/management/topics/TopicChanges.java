@@ -1,7 +1,5 @@
 package barnabas.management.topics;
 
-import org.apache.kafka.common.config.TopicConfig;
-import barnabas.management.http.Confirmation;
 import static barnabas.management.http.ControllerRequests.TIMEOUT;
 import static barnabas.management.http.ControllerRequests.requireDone;
 
@@ -13,6 +11,7 @@ import barnabas.access.Permissions;
 import barnabas.broker.MetadataCache;
 import barnabas.config.TopicConfigs;
 import barnabas.management.configs.GivenConfigs;
+import barnabas.management.http.Confirmation;
 import barnabas.management.http.ControllerRequests;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,8 @@ record TopicChanges(MetadataCache metadata, ControllerRequests controller) {
     private CompletionStage<HttpResponse> create(HttpRequest request, JsonNode body) {
         List<String> unknown = new ArrayList<>();
         body.fieldNames().forEachRemaining(field -> {
-            if (!List.of(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS, Confirmation.FIELD).contains(field)) {
+            if (!List.of(NAME, PARTITIONS, REPLICATION_FACTOR, CONFIGS, Confirmation.FIELD)
+                    .contains(field)) {
                 unknown.add(field);
             }
         });

@@ -9,6 +9,7 @@ import barnabas.config.NodeRows;
 import barnabas.config.Setting;
 import barnabas.config.Settings;
 import barnabas.input.SavedText;
+import barnabas.input.ShellWords;
 import barnabas.server.config.KafkaFile.Entry;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -140,7 +141,7 @@ final class KafkaProperties {
     }
 
     private static String asOption(Entry entry) {
-        return " --set '" + entry.key() + "=" + String.join(",", entry.list()) + "'";
+        return " --set " + ShellWords.quoted(entry.key() + "=" + String.join(",", entry.list()));
     }
 
     private static String ownHost() {

@@ -1,9 +1,9 @@
 package barnabas.cli.cluster;
 
-import barnabas.cli.common.ReplicaSizes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.cli.cluster.DrainState.Item;
+import barnabas.cli.common.ReplicaSizes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,0 +1,32 @@
+package barnabas.management.messages;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The pauses and deadlines of those who ask leaders for records. */
+record Retries(Executor executor) {
+    /** The pause before a leader is asked again that had no answer or nothing new. */
+    private static final Duration BACKOFF = Duration.ofMillis(100);
+
+    static long deadlineAfter(Duration time) {
+        return System.nanoTime() + time.toNanos();
+    }
+
+    static boolean isOver(long untilNanos) {
+        return System.nanoTime() - untilNanos >= 0;
+    }
+
+    <T> CompletionStage<T> again(Supplier<CompletionStage<T>> step) {
+        return after(BACKOFF, step);
+    }
+
+    <T> CompletionStage<T> after(Duration pause, Supplier<CompletionStage<T>> step) {
+        return CompletableFuture.supplyAsync(
+                        step, CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS, executor))
+                .thenCompose(later -> later);
+    }
+}
