@@ -1,18 +1,12 @@
 package barnabas.it;
 
-import barnabas.client.ConsumerSettings;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.TopicPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Sink;
 import barnabas.client.Consumer;
+import barnabas.client.ConsumerSettings;
 import barnabas.client.Producer;
 import barnabas.client.Subscriptions;
 import java.time.Duration;
@@ -20,6 +14,12 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -39,8 +39,12 @@ class StreamsClientIT extends ClientGroupContract {
         clients().createTopic("overtaken", 1, Map.of());
         got(numbers("overtaken", 10).runWith(Producer.plainSink(producer()), system));
         try (Admin admin = clients().admin()) {
-            admin.alterConsumerGroupOffsets("slow", Map.of(partition, new OffsetAndMetadata(2))).all().get();
-            admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(5))).all().get();
+            admin.alterConsumerGroupOffsets("slow", Map.of(partition, new OffsetAndMetadata(2)))
+                    .all()
+                    .get();
+            admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(5)))
+                    .all()
+                    .get();
         }
         Queue<String> jumps = new ConcurrentLinkedQueue<>();
         var byDefault = ConsumerSettings.create(system, new StringDeserializer(), new StringDeserializer())
@@ -49,12 +53,16 @@ class StreamsClientIT extends ClientGroupContract {
                 .withOffsetResetListener((where, from, to) -> jumps.add(from + " to " + to));
         var toTheEnd = Subscriptions.topics("overtaken").until(Map.of(partition, 10L));
 
-        assertThat(got(Consumer.plainSource(byDefault, toTheEnd).map(ConsumerRecord::offset).runWith(Sink.seq(), system)))
+        assertThat(got(Consumer.plainSource(byDefault, toTheEnd)
+                        .map(ConsumerRecord::offset)
+                        .runWith(Sink.seq(), system)))
                 .containsExactly(5L, 6L, 7L, 8L, 9L);
         assertThat(got(Consumer.plainSource(byDefault.withProperty("auto.offset.reset", "latest"), toTheEnd)
                         .runWith(Sink.seq(), system)))
                 .isEmpty();
-        assertThat(got(Consumer.plainSource(byDefault.withGroupId("new"), toTheEnd).runWith(Sink.seq(), system))).isEmpty();
+        assertThat(got(Consumer.plainSource(byDefault.withGroupId("new"), toTheEnd)
+                        .runWith(Sink.seq(), system)))
+                .isEmpty();
         assertThat(jumps).containsExactly("2 to 5", "2 to 10");
     }
 
