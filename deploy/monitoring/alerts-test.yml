@@ -243,7 +243,27 @@ tests:
     input_series:
       - series: barnabas_share_outcomes_total{job="barnabas",instance="one",group="mailers",topic="mails",outcome="dropped"}
         values: "0 0 50x30"
+      - series: barnabas_share_failed_records{job="barnabas",instance="one",group="mailers",topic="mails"}
+        values: "0 0 20 5000x20"
+      - series: barnabas_share_failed_ranges{job="barnabas",instance="one",group="mailers",topic="mails"}
+        values: "0 0 1 5000x20"
     alert_rule_test:
+      - eval_time: 1m
+        alertname: BarnabasQueueRecordsFailed
+      - eval_time: 2m
+        alertname: BarnabasQueueRecordsFailed
+        exp_alerts:
+          - exp_labels: { severity: warning, group: mailers, topic: mails }
+            exp_annotations: { summary: "In share group mailers, 20 records of mails have failed in all their attempts." }
+      - eval_time: 2m
+        alertname: BarnabasQueueManyFailedRecords
+      - eval_time: 3m
+        alertname: BarnabasQueueManyFailedRecords
+        exp_alerts:
+          - exp_labels: { severity: critical, group: mailers, topic: mails }
+            exp_annotations:
+              summary: "Share group mailers has used half of its room for failed records in a partition of mails."
+              description: "The partition waits when that room is full."
       - eval_time: 1m
         alertname: BarnabasQueueRecordsDropped
       - eval_time: 3m

@@ -115,6 +115,19 @@ groups:
         annotations:
           summary: "Share group {{ $labels.group }} has dropped records of {{ $labels.topic }} without dead letters."
 
+      - alert: BarnabasQueueRecordsFailed
+        expr: max by (group, topic) (barnabas_share_failed_records{job="barnabas"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "In share group {{ $labels.group }}, {{ $value }} records of {{ $labels.topic }} have failed in all their attempts."
+
+      - alert: BarnabasQueueManyFailedRecords
+        expr: max by (group, topic) (barnabas_share_failed_ranges{job="barnabas"}) >= 5000
+        labels: { severity: critical }
+        annotations:
+          summary: "Share group {{ $labels.group }} has used half of its room for failed records in a partition of {{ $labels.topic }}."
+          description: "The partition waits when that room is full."
+
       - alert: BarnabasQueueFull
         expr: max by (group, topic) (barnabas_share_partitions_full{job="barnabas"}) > 0
         for: 5m

@@ -1,7 +1,6 @@
 package barnabas.balance;
 
 import barnabas.config.BalanceMode;
-import java.util.Map;
 
 /** Makes a plan: the repairs first, and then the moves that even out the loads (rule W5). */
 final class Planner {
@@ -13,7 +12,7 @@ final class Planner {
         Loads loads = new Loads(facts);
         new Evacuation(loads, repairs).plan();
         Repairs repair = new Repairs(loads);
-        repair.replicationFactors(repairs ? facts.internalFactors() : Map.of());
+        repair.replicationFactors(repairs);
         if (repairs) {
             new PlacementRepair(loads).plan();
             new RackRepair(loads).plan();

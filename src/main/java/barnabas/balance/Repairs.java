@@ -4,15 +4,15 @@ import static java.util.Objects.requireNonNullElse;
 
 import barnabas.metadata.MoveReason;
 import barnabas.metadata.Racks;
+import barnabas.metadata.TopicImage;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /** Plans to mend replication factors and full disks (rules W5, W11). */
 final class Repairs {
     static final String NO_DESTINATION = "no other broker is up and has room for it";
 
-    /** Two replicas stop if either fails. So an internal topic gets a second one only on its way to a third. */
+    /** Two replicas stop if either fails. So a topic gets a second one unasked only on its way to a third. */
     private static final int FRAGILE_FACTOR = 2;
 
     private final Loads loads;
@@ -25,16 +25,27 @@ final class Repairs {
         this.open = loads.brokers(BrokerLoad::isOpen);
     }
 
-    /** @param internalFactors the minimum of each internal topic, as far as there are brokers */
-    void replicationFactors(Map<String, Integer> internalFactors) {
+    /** @param unasked whether partitions also get replicas that no operator has asked for */
+    void replicationFactors(boolean unasked) {
         loads.forEachPartition(partition -> {
-            int internal = Math.min(internalFactors.getOrDefault(partition.id.topic(), 0), open.size());
-            int wanted = Math.max(partition.factor, internal == FRAGILE_FACTOR ? 0 : internal);
+            int wanted = Math.max(partition.factor, unasked ? defaultFactor(partition) : 0);
             boolean goesOn = !partition.image.isMoving();
             while (goesOn && partition.replicas.size() < wanted) {
                 goesOn = addReplica(partition, wanted);
             }
         });
+    }
+
+    /** The replicas that a partition lacks only because the cluster was too small, as far as there are brokers now. */
+    private int defaultFactor(PartitionLoad partition) {
+        int internal = Math.min(loads.facts.internalFactors().getOrDefault(partition.id.topic(), 0), open.size());
+        if (internal > 0) {
+            return internal == FRAGILE_FACTOR ? 0 : internal;
+        }
+        TopicImage topic = loads.facts.seen().image().topic(partition.id.topicId());
+        return topic == null || partition.image.manual() || open.size() <= FRAGILE_FACTOR
+                ? 0
+                : Math.min(topic.growsTo(), open.size());
     }
 
     private boolean addReplica(PartitionLoad partition, int wanted) {

@@ -50,6 +50,10 @@ public record ChangeEvents(Events events, Requester requester, String request) {
         emit(event(EventKind.DEAD_LETTERS_REDELIVERED).ofGroup(group).with("records", records));
     }
 
+    public void failedRecordsDiscarded(String group, long records) {
+        emit(event(EventKind.FAILED_RECORDS_DISCARDED).ofGroup(group).with("records", records));
+    }
+
     public void leaderMoved(String topic, int partition, int broker) {
         emit(event(EventKind.LEADER_MOVED).at(topic, partition).with("to", broker));
     }

@@ -121,8 +121,10 @@ public enum EventKind {
     OFFSETS_RESET,
     /** A user has deleted offsets of a group in one topic. */
     OFFSETS_DELETED,
-    /** A user has sent dead letters back to their share group (rule Q31). */
+    /** A user has sent dead letters or failed records back to their share group (rule Q31). */
     DEAD_LETTERS_REDELIVERED,
+    /** A user has discarded failed records of a share group (rule Q42). */
+    FAILED_RECORDS_DISCARDED,
 
     /** A transaction was aborted because its producer did not end it in time. The duration is its age. */
     TRANSACTION_TIMED_OUT(true),
@@ -144,6 +146,8 @@ public enum EventKind {
     DEAD_LETTERS_BLOCKED(true),
     /** Dead records were finished without dead letters. Their leader gathers them, so each is counted (rule Q40). */
     SHARE_RECORDS_DROPPED,
+    /** Records are out of attempts and have no dead letters. Their queue keeps them (rule Q40). */
+    SHARE_RECORDS_FAILED,
     /** The delay in a record's header is unreadable, implausible, or beyond the retention (rule Q25). */
     SHARE_DELAY_SUSPECT(true),
     /** A dead letter lacks the copy that its group has asked for (rule Q29). */

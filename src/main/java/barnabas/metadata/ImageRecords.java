@@ -97,7 +97,8 @@ public final class ImageRecords {
                 topic.name(),
                 partitions.subList(0, first),
                 topic.configs(),
-                origin == null ? null : new MirroredTopic(origin.mirror(), origin.sourceId())));
+                origin == null ? null : new MirroredTopic(origin.mirror(), origin.sourceId()),
+                topic.growsTo()));
         for (int from = first; from < partitions.size(); from += PARTITIONS_MAX) {
             int to = Math.min(partitions.size(), from + PARTITIONS_MAX);
             records.add(new PartitionsAdded(topic.id(), partitions.subList(from, to)));

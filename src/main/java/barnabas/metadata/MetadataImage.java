@@ -238,7 +238,12 @@ public final class MetadataImage {
         }
         if (record instanceof MetadataRecord.TopicCreated created) {
             TopicImage topic = new TopicImage(
-                    created.id(), created.name(), created.partitions(), created.configs(), created.origin());
+                    created.id(),
+                    created.name(),
+                    created.partitions(),
+                    created.configs(),
+                    created.origin(),
+                    created.growsTo());
             return withTopic(topic, index.plus(topic, topic.partitions()));
         }
         if (record instanceof MetadataRecord.PartitionsAdded added) {

@@ -60,18 +60,20 @@ public sealed interface MetadataRecord {
     /** The cluster has forgotten a broker, with its settings and its places in the balancer's lists (rule W10). */
     record BrokerRemoved(BrokerId id) implements MetadataRecord {}
 
-    /** A topic was created with all its partitions. */
+    /** A topic was created with all its partitions. {@link TopicImage} describes the fields. */
     record TopicCreated(
             Uuid id,
             String name,
             List<PartitionImage> partitions,
             Map<String, String> configs,
 
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirroredTopic origin)
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirroredTopic origin,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int growsTo)
             implements MetadataRecord {
         /** A topic that no mirror has created. */
         public TopicCreated(Uuid id, String name, List<PartitionImage> partitions, Map<String, String> configs) {
-            this(id, name, partitions, configs, null);
+            this(id, name, partitions, configs, null, 0);
         }
     }
 

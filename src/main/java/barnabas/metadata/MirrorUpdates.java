@@ -168,7 +168,8 @@ public final class MirrorUpdates {
                     created.name(),
                     inFirstEra(created.partitions()),
                     created.configs(),
-                    new MirroredTopic(mirror.name(), add.sourceId())));
+                    new MirroredTopic(mirror.name(), add.sourceId()),
+                    created.growsTo()));
         }
         return decision.answer().get(0).outcome();
     }

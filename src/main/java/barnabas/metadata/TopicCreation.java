@@ -143,8 +143,13 @@ public final class TopicCreation {
     private CreatedTopic accept(NewTopic topic, List<PartitionImage> partitions, Uuid id) {
         names.add(topic.name());
         createdPartitions += partitions.size();
-        records.add(new TopicCreated(id, topic.name(), partitions, topic.configs()));
         int replicationFactor = partitions.get(0).replicas().size();
+        boolean grows = topic.assignment().isEmpty()
+                && topic.replicationFactor() == -1
+                && replicationFactor < defaults.replicationFactor()
+                && image.featureLevel() >= FeatureLevel.GROWING_TOPICS;
+        records.add(new TopicCreated(
+                id, topic.name(), partitions, topic.configs(), null, grows ? defaults.replicationFactor() : 0));
         return new CreatedTopic(topic.name(), Outcome.DONE, id, partitions.size(), replicationFactor, topic.configs());
     }
 

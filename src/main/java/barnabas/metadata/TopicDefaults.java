@@ -10,10 +10,10 @@ import java.util.Objects;
  * Defaults for topics that do not set these values.
  *
  * @param partitions at least 1
- * @param replicationFactor at least 1. If there are fewer brokers, a topic gets fewer replicas
+ * @param replicationFactor at least 1. If there are fewer brokers, a topic gets fewer replicas, and grows later
  * @param brokersExpected the number of brokers that form the cluster, at least 1. Until so many have registered, topics
  *     do not get fewer replicas for lack of brokers. Instead, a topic cannot be created if there are not enough
- *     brokers. Otherwise an early topic would keep a single replica
+ *     brokers. Otherwise an early topic would begin with a single replica
  */
 public record TopicDefaults(int partitions, int replicationFactor, int brokersExpected) {
     /**

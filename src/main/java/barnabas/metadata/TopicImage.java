@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * for it, without defaults.
  *
  * @param origin null unless a mirror has created the topic, and still exists
+ * @param growsTo the default replication factor, if the topic got fewer replicas for lack of brokers; otherwise 0
  */
 public record TopicImage(
         Uuid id,
         String name,
         List<PartitionImage> partitions,
         Map<String, String> configs,
-        @Nullable MirroredTopic origin) {
+        @Nullable MirroredTopic origin,
+        int growsTo) {
     public TopicImage {
         partitions = PartitionList.copyOf(partitions);
         configs = Map.copyOf(configs);
@@ -27,7 +29,7 @@ public record TopicImage(
 
     /** A topic that no mirror has created. */
     public TopicImage(Uuid id, String name, List<PartitionImage> partitions, Map<String, String> configs) {
-        this(id, name, partitions, configs, null);
+        this(id, name, partitions, configs, null, 0);
     }
 
     /** Null if there is no partition with this number. */
@@ -57,15 +59,15 @@ public record TopicImage(
     }
 
     TopicImage withPartitions(List<PartitionImage> changed) {
-        return new TopicImage(id, name, changed, configs, origin);
+        return new TopicImage(id, name, changed, configs, origin, growsTo);
     }
 
     TopicImage withConfigs(Map<String, String> changed) {
-        return new TopicImage(id, name, partitions, changed, origin);
+        return new TopicImage(id, name, partitions, changed, origin, growsTo);
     }
 
     TopicImage withOrigin(@Nullable MirroredTopic changed) {
-        return new TopicImage(id, name, partitions, configs, changed);
+        return new TopicImage(id, name, partitions, configs, changed, growsTo);
     }
 
     TopicImage withStop(int partition, String reason) {

@@ -75,6 +75,12 @@ public final class FeatureLevel {
     /** Rising to this level makes the topics of groups and transactions compacted again, if somebody has changed that. */
     public static final int COMPACTED_STATE = 6;
 
+    /** From this level on, a queue keeps its failed records (rule Q40), which an older leader would forget. */
+    public static final int FAILED_RECORDS = 6;
+
+    /** From this level on, the metadata record that a topic got fewer replicas than the default (rule W11). */
+    public static final int GROWING_TOPICS = 6;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 6;
 

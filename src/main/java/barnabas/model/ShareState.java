@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one share group has done with one partition, as the leader saves it and the coordinator stores it (rule Q6).
- * Only the leader decodes the two buffers. Nobody changes them, or moves their positions.
+ * The coordinator does not decode the two buffers. Nobody changes them, or moves their positions.
  *
  * @param token fences former leaders (rule Q7)
  * @param sequence orders the saves of one token. It is 0 when the token is new
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param cursor the first offset that the share partition has not taken in yet
  * @param unfinished the number of unfinished records below the cursor
  * @param head the open records that differ from the base, and the delayed records. Empty if there are none
- * @param base the open records at some earlier time. Empty if there were none. Null in a save that keeps the base
+ * @param base the open records at some earlier time, and the failed ones. Empty if there were none. Null in a save that keeps the base
  */
 public record ShareState(
         long token,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finishes the dead records of one share partition, AFTER they have left a trace: their dead letters (rule Q30), or
- * else an event (rule Q40).
+ * else an event. Those that are out of attempts and have no letter are kept as failed (rule Q40).
  */
 final class DeadRecords {
     private static final int BATCH_MAX = 500;
@@ -17,6 +17,7 @@ final class DeadRecords {
     private final GroupContext context;
     private final SharePartitionRef partition;
     private final OpenRecords records;
+    private final FailedRecords failed;
     private final Saves saves;
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
     private final Backoff dropPauses = new Backoff(Duration.ofMillis(100), DROP_PAUSE_MAX);
@@ -25,10 +26,12 @@ final class DeadRecords {
     private long pausedUntilMs = Long.MIN_VALUE;
     private @Nullable String failure;
 
-    DeadRecords(GroupContext context, SharePartitionRef partition, OpenRecords records, Saves saves) {
+    DeadRecords(
+            GroupContext context, SharePartitionRef partition, OpenRecords records, FailedRecords failed, Saves saves) {
         this.context = context;
         this.partition = partition;
         this.records = records;
+        this.failed = failed;
         this.saves = saves;
     }
 
@@ -61,17 +64,32 @@ final class DeadRecords {
                 ? context.limits().openMax()
                 : context.limits().openMaxWithoutMemory();
         boolean isDue = records.count(Run.State.DEAD) >= openMax / 2 || context.isDueElseSetTimer(nextDropMs);
-        List<DeadRecord> dropped = isDue ? savedAsDead(Integer.MAX_VALUE) : List.of();
-        if (dropped.isEmpty()) {
+        List<DeadRecord> due = isDue ? savedAsDead(Integer.MAX_VALUE) : List.of();
+        if (due.isEmpty()) {
             return;
         }
         if (nextDropMs < context.nowMs() - DROP_PAUSE_MAX.toMillis()) {
             dropPauses.reset();
         }
         nextDropMs = context.nowMs() + dropPauses.next().toMillis();
-        context.step().dropped().add(new QueueStep.Dropped(partition, dropped));
-        context.reportOutcome(partition, Settlement.DROPPED, dropped.size());
-        finish(dropped);
+        for (boolean kept : List.of(true, false)) {
+            List<DeadRecord> alike =
+                    due.stream().filter(record -> isKept(record) == kept).toList();
+            if (alike.isEmpty()) {
+                continue;
+            }
+            context.step().dropped().add(new QueueStep.Dropped(partition, alike, kept));
+            if (kept) {
+                alike.forEach(record -> failed.add(record.offset()));
+            } else {
+                context.reportOutcome(partition, Settlement.DROPPED, alike.size());
+            }
+        }
+        finish(due);
+    }
+
+    private boolean isKept(DeadRecord record) {
+        return record.cause() == DeadCause.OUT_OF_ATTEMPTS && context.settings().keepsFailed();
     }
 
     private void finish(List<DeadRecord> reported) {

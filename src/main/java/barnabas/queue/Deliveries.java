@@ -283,9 +283,9 @@ public final class Deliveries {
         replaced.forEach(partitions::drop);
     }
 
-    /** Makes finished records available again (rule Q31). A later step has the answer. */
-    public void redeliver(long ticket, TopicIdPartition partition, List<Long> offsets) {
-        redeliveries.add(ticket, partition, offsets);
+    /** Makes finished records available again (rules Q31, Q42). A later step has the answer. */
+    public void redeliver(long ticket, TopicIdPartition partition, RedeliveryRequest request) {
+        redeliveries.add(ticket, partition, request);
     }
 
     /** Those of these share partitions that are open. */

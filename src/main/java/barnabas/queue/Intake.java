@@ -16,6 +16,7 @@ final class Intake {
     private final SharePartitionRef partition;
     private final OpenRecords records;
     private final DelayedRecords delayed;
+    private final FailedRecords failed;
     private final Saves saves;
     private final Scanner scanner;
 
@@ -35,12 +36,14 @@ final class Intake {
             SharePartitionRef partition,
             OpenRecords records,
             DelayedRecords delayed,
+            FailedRecords failed,
             Saves saves,
             long cursor) {
         this.context = context;
         this.partition = partition;
         this.records = records;
         this.delayed = delayed;
+        this.failed = failed;
         this.saves = saves;
         this.scanner = new Scanner(context);
         this.cursor = cursor;
@@ -161,6 +164,11 @@ final class Intake {
     }
 
     private long roomToOpen() {
+        if (failed.rangeCount() >= context.limits().failedRangesMax()) {
+            reportFull("it has " + failed.rangeCount() + " ranges of failed records, which is the limit: send them"
+                    + " back or discard them with `barnabas group redeliver`");
+            return 0;
+        }
         boolean hasMemory = context.host().hasMemory();
         long room = (hasMemory ? context.limits().openMax() : context.limits().openMaxWithoutMemory()) - records.size();
         if (room > 0) {
@@ -220,6 +228,7 @@ final class Intake {
         if (fullReason != null
                 && records.size() < context.limits().openMax() * 0.9
                 && delayed.size() < context.limits().delayedMax() * 0.9
+                && failed.rangeCount() < context.limits().failedRangesMax()
                 && context.host().hasMemory()) {
             fullReason = null;
         }

@@ -195,7 +195,7 @@ final class Locks {
     private void failAttempt(Run run, Settlement how) {
         context.reportOutcome(partition, how, run.size());
         int attempts = run.failedAttempts + 1;
-        long backoffMs = backoffMs(attempts);
+        long backoffMs = context.settings().backoffAfterMs(attempts);
         saves.markChanged();
         if (attempts >= context.settings().deliveryLimit()) {
             exhaust(run, attempts);
@@ -205,12 +205,6 @@ final class Locks {
         } else {
             records.makeAvailable(run, attempts);
         }
-    }
-
-    private long backoffMs(int attempts) {
-        return Math.min(
-                (long) Math.scalb((double) context.settings().backoffMs(), attempts - 1),
-                context.settings().backoffMaxMs());
     }
 
     private void exhaust(Run run, int attempts) {

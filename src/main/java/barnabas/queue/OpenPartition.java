@@ -16,6 +16,7 @@ final class OpenPartition {
     private final Saves saves;
     private final Locks locks;
     private final DeadRecords dead;
+    private final FailedRecords failed;
     private final DelayedRecords delayed;
     private final Intake intake;
     private final Rereads rereads;
@@ -32,8 +33,9 @@ final class OpenPartition {
         this.delayed =
                 new DelayedRecords(stored.delays(), cursor, context.limits().intervalsMax());
         this.locks = new Locks(context, partition, records, saves);
-        this.dead = new DeadRecords(context, partition, records, saves);
-        this.intake = new Intake(context, partition, records, delayed, saves, cursor);
+        this.failed = new FailedRecords(stored.failed(), cursor, saves);
+        this.dead = new DeadRecords(context, partition, records, failed, saves);
+        this.intake = new Intake(context, partition, records, delayed, failed, saves, cursor);
         this.rereads = new Rereads(context, partition, records, delayed);
         records.setKeyOrder(context.settings().keyOrder(), 0);
         for (SavedRange range : stored.open()) {
@@ -76,7 +78,10 @@ final class OpenPartition {
 
     /** Rule Q20. */
     void followLogStart(long logStart) {
-        long lost = locks.finishBelow(logStart) + delayed.removeBelow(logStart) + intake.skipTo(logStart);
+        long lost = locks.finishBelow(logStart)
+                + delayed.removeBelow(logStart)
+                + failed.remove(new OffsetRange(0, logStart - 1))
+                + intake.skipTo(logStart);
         rereads.markKeylessBelow(logStart);
         if (lost > 0) {
             saves.markChanged();
@@ -147,8 +152,29 @@ final class OpenPartition {
         records.onSaved(saves.savedChange());
     }
 
-    /** Makes finished records available again, as far as that is possible now (rule Q31). */
-    Redelivered redeliver(List<Long> offsets, LogState log) {
+    /** Does as much of the request as is possible now (rules Q31, Q42). */
+    Redelivered redeliver(RedeliveryRequest request, LogState log) {
+        return switch (request) {
+            case RedeliveryRequest.Offsets(List<Long> offsets) -> reopen(offsets, log);
+            case RedeliveryRequest.Failed(int max, boolean discards) ->
+                new Redelivered(Errors.NONE, discards ? failed.discard(max) : reopenFailed(max), 0);
+        };
+    }
+
+    private int reopenFailed(int max) {
+        int sent = 0;
+        while (sent < max && roomToReopen() > 0) {
+            OffsetRange next = failed.nextToSendBack(Math.min(max - sent, roomToReopen()));
+            if (next == null) {
+                break;
+            }
+            records.add(new Run(next.first(), next.last()));
+            sent += (int) next.size();
+        }
+        return sent;
+    }
+
+    private Redelivered reopen(List<Long> offsets, LogState log) {
         Set<Long> stillDelayed = delayed.among(offsets);
         int sent = 0;
         int gone = 0;
@@ -159,10 +185,11 @@ final class OpenPartition {
                 gone++;
                 continue;
             }
-            if (finished ? !mayReopen() : open != null && open.state == Run.State.DEAD) {
+            if (finished ? roomToReopen() <= 0 : open != null && open.state == Run.State.DEAD) {
                 break;
             }
             if (finished) {
+                failed.remove(new OffsetRange(offset, offset));
                 records.add(new Run(offset, offset));
             }
             sent++;
@@ -170,9 +197,13 @@ final class OpenPartition {
         return new Redelivered(Errors.NONE, sent, gone);
     }
 
-    /** While the heap is being rebuilt, a delayed record looks like a finished one. */
-    private boolean mayReopen() {
-        return records.size() < context.limits().openMax() && !delayed.isRebuilding();
+    /**
+     * While the heap is being rebuilt, a delayed record looks like a finished one. Each open record may become a range
+     * of failed records, so the ranges beyond their limit take room too.
+     */
+    private long roomToReopen() {
+        long beyondLimit = Math.max(0, failed.rangeCount() - context.limits().failedRangesMax());
+        return delayed.isRebuilding() ? 0 : context.limits().openMax() - records.size() - beyondLimit;
     }
 
     /** Begins the work that the last changes have made necessary, and sets the timer. */
@@ -190,10 +221,11 @@ final class OpenPartition {
                     intake.cursor(),
                     records.size() + delayed.size(),
                     SavedRange.of(records.all()),
-                    delayed.toSave());
+                    delayed.toSave(),
+                    failed);
             context.step().saves().add(new QueueStep.Save(partition, state));
         }
-        reportMemory(records.memoryBytes() + delayed.memoryBytes() + intake.memoryBytes());
+        reportMemory(records.memoryBytes() + delayed.memoryBytes() + failed.memoryBytes() + intake.memoryBytes());
     }
 
     /** Ends its locks and frees its memory. A save that is in flight is still confirmed (rule Q21). */

@@ -9,8 +9,15 @@ package barnabas.queue;
  * @param intervalsMax the intervals that cover the delayed records (rule Q26)
  * @param headBytesMax the ranges in a head (rule Q6)
  * @param scanRecordsMax the records that one scan of the log looks at
+ * @param failedRangesMax the ranges of failed records at which the cursor waits (rule Q42)
  */
 public record QueueLimits(
-        int openMax, int openMaxWithoutMemory, int delayedMax, int intervalsMax, int headBytesMax, int scanRecordsMax) {
-    public static final QueueLimits DEFAULT = new QueueLimits(10_000, 100, 1_000_000, 256, 1024, 4096);
+        int openMax,
+        int openMaxWithoutMemory,
+        int delayedMax,
+        int intervalsMax,
+        int headBytesMax,
+        int scanRecordsMax,
+        int failedRangesMax) {
+    public static final QueueLimits DEFAULT = new QueueLimits(10_000, 100, 1_000_000, 256, 1024, 4096, 10_000);
 }

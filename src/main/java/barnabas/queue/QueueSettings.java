@@ -8,9 +8,11 @@ import org.jspecify.annotations.Nullable;
  * @param start where a share partition without a state begins (rule Q11)
  * @param deliveryLimit the number of attempts after which a record is dead (rule Q19)
  * @param locksMax for each share partition (rule Q13)
+ * @param backoffMs negative if the group has not set it (rule Q24)
  * @param delayMs for all records (rule Q27)
  * @param delayHeaders whether headers delay single records (rule Q25)
- * @param deadLetterTopic null if dead records are dropped (rule Q40)
+ * @param deadLetterTopic null if dead records get no letters (rule Q40)
+ * @param keepsFailed whether records without attempts and without letters are kept (rule Q40)
  */
 public record QueueSettings(
         Start start,
@@ -25,7 +27,18 @@ public record QueueSettings(
         long delayMs,
         boolean delayHeaders,
         @Nullable String deadLetterTopic,
-        boolean deadLetterCopies) {
+        boolean deadLetterCopies,
+        boolean keepsFailed) {
+    /** The first pause of a group that has set none. With five deliveries, the pauses add up to 70 s. */
+    private static final long DEFAULT_BACKOFF_MS = 10_000;
+
+    /** How long a record waits after so many attempts (rule Q24). */
+    long backoffAfterMs(int attempts) {
+        double doubled = backoffMs >= 0
+                ? Math.scalb((double) backoffMs, attempts - 1)
+                : attempts == 1 ? 0 : Math.scalb((double) DEFAULT_BACKOFF_MS, attempts - 2);
+        return Math.min((long) doubled, backoffMaxMs);
+    }
 
     /** The value of {@code share.auto.offset.reset}. */
     public sealed interface Start {

@@ -23,8 +23,12 @@ public record QueueStep(
         List<Settled> settled,
         List<Notice> notices) {
 
-    /** Dead records without letters, ascending. Their event comes BEFORE the save that finishes them (rule Q40). */
-    public record Dropped(SharePartitionRef partition, List<DeadRecord> records) {}
+    /**
+     * Dead records without letters, ascending. Their event comes BEFORE the save that finishes them (rule Q40).
+     *
+     * @param kept whether they are failed records now, which can be sent back
+     */
+    public record Dropped(SharePartitionRef partition, List<DeadRecord> records, boolean kept) {}
 
     /**
      * An OPEN for the coordinator (rule Q11).

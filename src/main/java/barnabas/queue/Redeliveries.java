@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The requests to send dead letters back, until their share partitions are open (rule Q31). */
+/** The requests to send records back, until their share partitions are open (rules Q31, Q42). */
 final class Redeliveries {
-    private record Request(long ticket, TopicIdPartition partition, List<Long> offsets, long deadlineMs) {}
+    private record Request(long ticket, TopicIdPartition partition, RedeliveryRequest what, long deadlineMs) {}
 
     private final GroupContext context;
     private final SharePartitions partitions;
@@ -18,8 +18,8 @@ final class Redeliveries {
         this.partitions = partitions;
     }
 
-    void add(long ticket, TopicIdPartition partition, List<Long> offsets) {
-        waiting.add(new Request(ticket, partition, offsets, context.nowMs() + Saves.CONFIRMATION_TIMEOUT_MS));
+    void add(long ticket, TopicIdPartition partition, RedeliveryRequest what) {
+        waiting.add(new Request(ticket, partition, what, context.nowMs() + Saves.CONFIRMATION_TIMEOUT_MS));
         partitions.markChanged(partition);
     }
 
@@ -49,7 +49,7 @@ final class Redeliveries {
         if (open == null) {
             return false;
         }
-        Redelivered result = open.redeliver(request.offsets(), log);
+        Redelivered result = open.redeliver(request.what(), log);
         open.saves().whenSaved(error -> answer(request, error == Errors.NONE ? result : Redelivered.refused(error)));
         return true;
     }

@@ -12,8 +12,9 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
  *
  * @param open all open records, ascending
  * @param base the ranges of the base alone
+ * @param failed ascending (rule Q40)
  */
-public record SavedRecords(List<SavedRange> open, List<SavedRange> base, SavedDelays delays) {
+public record SavedRecords(List<SavedRange> open, List<SavedRange> base, SavedDelays delays, List<OffsetRange> failed) {
     private static final byte VERSION = 0;
     private static final List<SavedRange.State> STATES = List.of(SavedRange.State.values());
     private static final int STATE_BITS = 3;
@@ -27,13 +28,15 @@ public record SavedRecords(List<SavedRange> open, List<SavedRange> base, SavedDe
      * @throws IllegalArgumentException if a later version has written it
      */
     public static SavedRecords of(ShareState state) {
-        List<SavedRange> base = readRanges(Objects.requireNonNull(state.base()).duplicate());
+        ByteBuffer stored = Objects.requireNonNull(state.base()).duplicate();
+        List<SavedRange> base = readRanges(stored);
         ByteBuffer head = state.head().duplicate();
         List<SavedRange> changed = readRanges(head);
-        return new SavedRecords(SavedRange.overlay(base, changed, state.startOffset()), base, readDelays(head));
+        return new SavedRecords(
+                SavedRange.overlay(base, changed, state.startOffset()), base, readDelays(head), readToTheEnd(stored));
     }
 
-    /** A base, or the first part of a head. */
+    /** The first part of a base or a head. */
     static ByteBuffer encode(List<SavedRange> ranges) {
         if (ranges.isEmpty()) {
             return NOTHING;
@@ -55,24 +58,37 @@ public record SavedRecords(List<SavedRange> open, List<SavedRange> base, SavedDe
         return trimmed(out);
     }
 
+    static ByteBuffer encodeBase(List<SavedRange> open, List<OffsetRange> failed) {
+        ByteBuffer ranges = encode(open);
+        return failed.isEmpty() ? ranges : endWith(failed, continued(ranges, failed.size()));
+    }
+
     /** A head. */
     static ByteBuffer encode(ByteBuffer ranges, SavedDelays delays) {
         if (delays.intervals().isEmpty()) {
             return ranges;
         }
-        ByteBuffer out =
-                ByteBuffer.allocate(ranges.remaining() + (2 + delays.intervals().size()) * RANGE_BYTES_MAX);
-        out.put(ranges.hasRemaining() ? ranges.duplicate() : ByteBuffer.wrap(new byte[] {VERSION, 0}));
+        ByteBuffer out = continued(ranges, delays.intervals().size());
         ByteUtils.writeVarlong(delays.count(), out);
         DueTime mark = delays.mark();
         ByteUtils.writeVarlong(mark == null ? -1 : mark.offset(), out);
         if (mark != null) {
             ByteUtils.writeVarlong(mark.timeMs(), out);
         }
+        return endWith(delays.intervals(), out);
+    }
+
+    /** A buffer that begins with the encoded ranges, and has room for a few numbers and so many further ranges. */
+    private static ByteBuffer continued(ByteBuffer ranges, int further) {
+        return ByteBuffer.allocate(ranges.remaining() + (2 + further) * RANGE_BYTES_MAX)
+                .put(ranges.hasRemaining() ? ranges.duplicate() : ByteBuffer.wrap(new byte[] {VERSION, 0}));
+    }
+
+    private static ByteBuffer endWith(List<OffsetRange> ranges, ByteBuffer out) {
         long end = 0;
-        for (OffsetRange interval : delays.intervals()) {
-            writeOffsets(interval.first() - end, interval.last() - interval.first(), out);
-            end = interval.last() + 1;
+        for (OffsetRange range : ranges) {
+            writeOffsets(range.first() - end, range.last() - range.first(), out);
+            end = range.last() + 1;
         }
         return trimmed(out);
     }
@@ -126,13 +142,17 @@ public record SavedRecords(List<SavedRange> open, List<SavedRange> base, SavedDe
         long count = ByteUtils.readVarlong(in);
         long markOffset = ByteUtils.readVarlong(in);
         DueTime mark = markOffset < 0 ? null : new DueTime(ByteUtils.readVarlong(in), markOffset);
-        List<OffsetRange> intervals = new ArrayList<>();
+        return new SavedDelays(count, mark, readToTheEnd(in));
+    }
+
+    private static List<OffsetRange> readToTheEnd(ByteBuffer in) {
+        List<OffsetRange> ranges = new ArrayList<>();
         long end = 0;
         while (in.hasRemaining()) {
-            OffsetRange interval = readOffsets(end, in);
-            intervals.add(interval);
-            end = interval.last() + 1;
+            OffsetRange range = readOffsets(end, in);
+            ranges.add(range);
+            end = range.last() + 1;
         }
-        return new SavedDelays(count, mark, intervals);
+        return ranges;
     }
 }

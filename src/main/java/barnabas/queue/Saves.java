@@ -37,6 +37,9 @@ final class Saves {
     /** Null if it is unknown which base the coordinator has. */
     private @Nullable List<SavedRange> base;
 
+    /** Whether the failed records differ from those of the newest base that was sent. */
+    private boolean needsBase;
+
     Saves(GroupContext context, ShareState opened, List<SavedRange> base) {
         this.context = context;
         this.token = opened.token();
@@ -54,6 +57,12 @@ final class Saves {
     long markChangedUrgently() {
         dueMs = Math.min(dueMs, context.nowMs());
         return ++lastChange;
+    }
+
+    /** The failed records have changed, which only a base has. */
+    void markBaseChanged() {
+        needsBase = true;
+        markChangedUrgently();
     }
 
     /** Calls {@code confirm} once: with NONE when all changes up to now are committed, or else with an error. */
@@ -80,7 +89,15 @@ final class Saves {
                 && context.isDueElseSetTimer(Math.max(dueMs, pausedUntilMs));
     }
 
-    ShareState begin(long startOffset, long cursor, long unfinished, List<SavedRange> open, SavedDelays delays) {
+    ShareState begin(
+            long startOffset,
+            long cursor,
+            long unfinished,
+            List<SavedRange> open,
+            SavedDelays delays,
+            FailedRecords failed) {
+        base = needsBase ? null : base;
+        needsBase = false;
         ByteBuffer all = SavedRecords.encode(open);
         ByteBuffer inHead = all;
         List<SavedRange> newBase = base == null || !base.isEmpty() ? List.of() : null;
@@ -99,7 +116,7 @@ final class Saves {
                 cursor,
                 unfinished,
                 SavedRecords.encode(inHead, delays),
-                newBase == null ? null : SavedRecords.encode(newBase));
+                newBase == null ? null : SavedRecords.encodeBase(newBase, failed.toSave()));
     }
 
     void onResult(Errors result) {

@@ -9,7 +9,7 @@ public enum Settlement {
     TIMED_OUT,
     /** It has used up its attempts. */
     EXHAUSTED,
-    /** It was rejected or exhausted, and has no dead letter (rule Q40). */
+    /** It is dead, has no dead letter, and is not kept as a failed record (rule Q40). */
     DROPPED,
     /** It was deleted from the log before it was finished. */
     EXPIRED

@@ -22,7 +22,10 @@ import org.apache.kafka.common.Uuid;
  */
 public interface ReplicationLinks {
     /** Limit for the body of a request or a response, in bytes. */
-    int REQUEST_MAX = 120 << 10;
+    int REQUEST_MAX = 240 << 10;
+
+    /** The limit of brokers below feature level 6, which also applies to the requests that they pass on. */
+    int REQUEST_MAX_AT_ALL_LEVELS = 120 << 10;
 
     /** Limit for the requests to one broker that wait for a response. */
     int PENDING_REQUESTS_MAX = 10_000;

@@ -17,7 +17,8 @@ public enum RequestKind {
     SHARE_REDELIVER(8),
     SHARE_GROUP_DELETED(9),
     USAGE(10),
-    COPY_PROGRESS(11);
+    COPY_PROGRESS(11),
+    SHARE_FAILED(12);
 
     static {
         requireDistinctNumbers(values());

@@ -4,6 +4,7 @@ import barnabas.broker.queue.ShareLeaders;
 import barnabas.model.ShareStatus;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Redelivered;
+import barnabas.queue.RedeliveryRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +34,7 @@ public final class FakeShareLeaders implements ShareLeaders {
     }
 
     @Override
-    public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, List<Long> offsets) {
-        return onRedeliver.apply(offsets);
+    public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, RedeliveryRequest request) {
+        return onRedeliver.apply(((RedeliveryRequest.Offsets) request).offsets());
     }
 }

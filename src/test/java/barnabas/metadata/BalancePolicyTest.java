@@ -129,6 +129,7 @@ class BalancePolicyTest {
     @Test
     void theDiskLimitCanBeChangedFromFeatureLevelFourOn() {
         String key = "barnabas.balance.disk-limit";
+        image = Clusters.atLevel(FeatureLevel.BALANCING, image);
         assertThat(change(Target.BROKER, "", key, Op.SET, "0.95").message()).contains("needs feature level 4");
 
         image = image.replay(new FeatureLevelRaised(4));
@@ -140,7 +141,7 @@ class BalancePolicyTest {
 
     private static MetadataImage formed(FeatureSupport founders) {
         return Clusters.after(
-                Clusters.of(1),
+                Clusters.atLevel(FeatureLevel.FIRST, Clusters.of(1)),
                 new Decision<>(FeatureLevelChange.ofNewCluster(brokers(1, 2), founders, BalanceMode.REPAIR), ""));
     }
 }

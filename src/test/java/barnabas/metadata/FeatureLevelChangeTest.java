@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.metadata.MetadataRecord.FeatureLevelRaised;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class FeatureLevelChangeTest {
-    private static final MetadataImage THREE = Clusters.of(1, 2, 3);
+    private static final MetadataImage THREE = Clusters.atLevel(FeatureLevel.FIRST, Clusters.of(1, 2, 3));
     private static final List<BrokerId> FOUNDERS = brokers(1);
 
     /** Brokers that are missing in {@code announced} are offline. */

@@ -75,7 +75,11 @@ class ReassignmentsTest {
     }
 
     @Test
-    void aReassignmentToTheCurrentReplicasWritesNoRecord() {
+    void aReassignmentToTheCurrentReplicasWritesNoRecordOnceTheyAreMarkedAsPlaced() {
+        image = Clusters.after(
+                image, new Reassignments(image).alter(List.of(new Reassignment("orders", 0, brokers(1, 2, 3))), true));
+        assertThat(image.topic("orders").partition(0).manual()).isTrue();
+
         assertThat(new Reassignments(image).alter(List.of(new Reassignment("orders", 0, brokers(1, 2, 3))), true))
                 .isEqualTo(Decision.withoutRecords(List.of(Outcome.DONE)));
     }

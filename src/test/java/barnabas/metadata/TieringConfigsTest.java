@@ -13,6 +13,7 @@ class TieringConfigsTest {
     private static final Map<String, String> TIERED = Map.of(ENABLE, "true");
     private static final Map<String, String> WITH_STORE = Map.of("remote.log.storage.system.enable", "true");
     private static final MetadataImage CLUSTER = Clusters.of(1);
+    private static final MetadataImage OLD = Clusters.atLevel(FeatureLevel.TIERING - 1, CLUSTER);
 
     private static Outcome change(MetadataImage image, Map<String, String> before, Map<String, String> after) {
         return TieringConfigs.validateTopic(image, "orders", before, after, WITH_STORE);
@@ -26,7 +27,7 @@ class TieringConfigsTest {
     @Test
     void aTopicCanBeTieredWhenTheClusterHasTheLevelAndAStore() {
         assertThat(change(CLUSTER, Map.of(), TIERED)).isEqualTo(Outcome.DONE);
-        assertRefused(change(Clusters.of(1), Map.of(), TIERED), "needs feature level 4");
+        assertRefused(change(OLD, Map.of(), TIERED), "needs feature level 4");
         assertRefused(TieringConfigs.validateTopic(CLUSTER, "orders", Map.of(), TIERED, Map.of()), "set tiering.store");
     }
 
@@ -77,7 +78,7 @@ class TieringConfigsTest {
 
     @Test
     void aKeyThatAnOldVersionHasStoredGetsNoEffectByAnUpgrade() {
-        MetadataImage old = Clusters.withTopic(Clusters.of(1), "orders", 1, TIERED);
+        MetadataImage old = Clusters.withTopic(OLD, "orders", 1, TIERED);
         MetadataImage upgraded = old;
         for (MetadataRecord record : TieringConfigs.changesAt(FeatureLevel.TIERING, old)) {
             upgraded = upgraded.replay(record);

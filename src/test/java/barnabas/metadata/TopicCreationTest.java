@@ -48,6 +48,26 @@ class TopicCreationTest {
         assertThat(decision.answer().get(0).replicationFactor()).isEqualTo(1);
     }
 
+    /** Rule W11. */
+    @Test
+    void onlyATopicThatGotFewerReplicasThanTheDefaultIsMarkedToGrow() {
+        assertThat(growsTo(Clusters.of(1), NewTopic.withDefaults("orders"))).isEqualTo(3);
+        assertThat(growsTo(THREE, NewTopic.withDefaults("orders"))).isZero();
+        assertThat(growsTo(Clusters.of(1), topic("orders", 1, 1, Map.of()))).isZero();
+        assertThat(growsTo(Clusters.of(1), topic("orders", -1, -1, Map.of(0, Clusters.brokers(1)))))
+                .isZero();
+        assertThat(growsTo(Clusters.atLevel(5, Clusters.of(1)), NewTopic.withDefaults("orders")))
+                .isZero();
+    }
+
+    /** As a broker knows it that has started from a snapshot. */
+    private static int growsTo(MetadataImage image, NewTopic topic) {
+        MetadataImage after = Clusters.after(image, Clusters.creation(image).decide(List.of(topic), false));
+        return Clusters.after(MetadataImage.EMPTY, new Decision<>(ImageRecords.snapshot(after), ""))
+                .topic(topic.name())
+                .growsTo();
+    }
+
     @Test
     void theDefaultReplicationFactorIsRefusedUntilTheClusterIsComplete() {
         TopicDefaults ofThree = new TopicDefaults(1, 3, 3);
@@ -70,6 +90,8 @@ class TopicCreationTest {
         MetadataImage after = Clusters.after(THREE, Clusters.creation(THREE).decide(List.of(topic), false));
 
         assertThat(after.topic("orders").partitions())
+                .allMatch(PartitionImage::manual)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("manual")
                 .containsExactly(Clusters.partition(0, 2, 3), Clusters.partition(1, 3, 1));
     }
 
@@ -188,7 +210,7 @@ class TopicCreationTest {
                 arguments(
                         configured("remote.storage.enable", "true"),
                         INVALID_CONFIG,
-                        "remote.storage.enable needs feature level 4"),
+                        "remote.storage.enable needs a store"),
                 arguments(configured("flavour", "plum"), INVALID_CONFIG, "Topics have no setting flavour"));
     }
 

@@ -286,8 +286,7 @@ class LocalReplicaTest {
     void readersOfCommittedRecordsSeeNothingFromTheLastStableOffsetOn() {
         replica.publish(at(3, 1));
         FetchResult committed = replica.fetchToSend(0, EPOCH, 1 << 20, true, READ_COMMITTED);
-        assertThat(committed.records().remaining())
-                .isEqualTo(Batches.of("value 0").remaining());
+        assertThat(committed.batches().size()).isEqualTo(Batches.of("value 0").remaining());
         assertThat(committed.highWatermark()).isEqualTo(3);
         assertThat(committed.lastStableOffset()).isEqualTo(1);
         assertThat(committed.abortedTransactions()).isEmpty();
@@ -296,8 +295,7 @@ class LocalReplicaTest {
         assertThat(waiting.batches().size()).isZero();
 
         FetchResult all = replica.fetchToSend(0, EPOCH, 1 << 20, true, READ_UNCOMMITTED);
-        assertThat(all.records().remaining())
-                .isEqualTo(3 * Batches.of("value 0").remaining());
+        assertThat(all.batches().size()).isEqualTo(3 * Batches.of("value 0").remaining());
         assertThat(all.lastStableOffset()).isEqualTo(1);
         assertThat(all.abortedTransactions()).isNull();
     }

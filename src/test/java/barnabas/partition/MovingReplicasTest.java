@@ -9,7 +9,6 @@ import akka.actor.typed.ActorRef;
 import barnabas.config.TopicSettings.Cleanup;
 import barnabas.config.TopicSettings.Flush;
 import barnabas.consensus.Membership;
-import barnabas.it.LiveFiles;
 import barnabas.model.BrokerId;
 import barnabas.model.Starts;
 import barnabas.records.BatchHeader;
@@ -135,7 +134,7 @@ class MovingReplicasTest {
     }
 
     private static byte[] segments(ReplicaHost host) {
-        return LiveFiles.contents(host.folder());
+        return host.segments();
     }
 
     @Test

@@ -13,6 +13,7 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.log.AbortedBatches;
 import barnabas.log.ClosedSegment;
+import barnabas.model.FeatureLevel;
 import barnabas.records.RecordBatches;
 import barnabas.records.WireBytes;
 import barnabas.store.StoreFiles;
@@ -291,7 +292,8 @@ class RemoteReadTest {
 
     /** Rule U20. */
     @Test
-    void switchingOffDeletesWhatIsOnlyInTheStoreAndLaterTheCopies() throws IOException {
+    void duringAnUpgradeSwitchingOffDeletesWhatIsOnlyInTheStoreAndLaterTheCopies() throws IOException {
+        host.levelOfStore = FeatureLevel.TIERING;
         keepOnlyTheTail();
 
         switchTo(Mode.SWITCHED_OFF, -1);

@@ -14,6 +14,7 @@ import barnabas.config.TopicSettings.TimestampType;
 import barnabas.consensus.Membership;
 import barnabas.consensus.ReplicaId;
 import barnabas.events.Event;
+import barnabas.it.LiveFiles;
 import barnabas.journal.OpenLog;
 import barnabas.journal.OpenLogs;
 import barnabas.journal.PartitionJournalActor;
@@ -32,11 +33,13 @@ import barnabas.log.producer.Producers;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
+import barnabas.records.WireBytes;
 import barnabas.replication.ReplicationLinks;
 import barnabas.store.DirectoryStore;
 import barnabas.tier.SmallBlocks;
 import barnabas.tier.TieredStorage;
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +61,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
+import org.awaitility.Awaitility;
 
 /** A data directory with a journal. Its replicas run without Akka's cluster sharding. */
 final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
@@ -90,6 +94,9 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
 
     /** The first epoch of the newest era in this broker's metadata; 0 for an ordinary partition. */
     volatile int era;
+
+    /** The feature level that tiering sees. */
+    volatile int levelOfStore = FeatureLevel.NEWEST;
 
     private final ExecutorService blocking = Executors.newFixedThreadPool(3);
 
@@ -142,7 +149,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                                 () -> "cluster",
                                 List::of,
                                 topic -> askWhetherSwitchedOff(),
-                                () -> directory.meta().formatVersion(),
+                                () -> levelOfStore,
                                 happened::add,
                                 clock())));
         storage = new ReplicaStorage(shared, ORDERS);
@@ -369,6 +376,20 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** The contents of the segments, once the write cache has passed all on to them. */
+    byte[] segments() {
+        Awaitility.await("the write cache is empty")
+                .until(() -> shared.flushLog().writeCache().bytes() == 0);
+        return LiveFiles.contents(folder());
+    }
+
+    /** The batches of a fetch, from memory or from their file. */
+    static ByteBuffer batchesOf(FetchResult fetched) throws IOException {
+        return fetched.batches() instanceof WireBytes.InFile file
+                ? file.read(0, file.size()).rewind()
+                : fetched.records();
     }
 
     Path folder() {

@@ -8,7 +8,6 @@ import barnabas.config.TopicSettings;
 import barnabas.config.TopicSettings.Cleanup;
 import barnabas.config.TopicSettings.Flush;
 import barnabas.consensus.Membership;
-import barnabas.it.LiveFiles;
 import barnabas.model.BrokerId;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,7 +80,7 @@ abstract class ThreeReplicas {
     }
 
     byte[] segments(ReplicaHost host) {
-        return LiveFiles.contents(host.folder());
+        return host.segments();
     }
 
     /** Produces these records, and repeats them until they are committed. */

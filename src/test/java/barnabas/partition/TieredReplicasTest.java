@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.config.TopicSettings;
 import barnabas.config.TopicSettings.Tiering.Mode;
+import barnabas.model.FeatureLevel;
 import barnabas.store.DirectoryStore;
 import barnabas.store.StoreFiles;
 import barnabas.tier.RemoteStatus;
@@ -78,8 +79,6 @@ class TieredReplicasTest extends ThreeReplicas {
         await("nothing waits").until(() -> awaitStatus(host).lagSegments() == 0);
     }
 
-    private void finalizeTheUpgrade() {}
-
     private CompletableFuture<Boolean> switchOff() {
         configure(leader, tiering(Mode.SWITCHED_OFF));
         return await("the leader asks the controller").until(leader.switchOffQuestions::poll, Objects::nonNull);
@@ -126,7 +125,6 @@ class TieredReplicasTest extends ThreeReplicas {
 
     @Test
     void switchingOffDeletesTheCopiesAndTheNextUploadsHaveOtherNames() throws IOException {
-        finalizeTheUpgrade();
         List<String> before = objects(".segment");
 
         switchOff().complete(true);
@@ -144,7 +142,6 @@ class TieredReplicasTest extends ThreeReplicas {
     /** The replica that is away may have a higher local start, which the next leader would inherit. */
     @Test
     void theCopiesStayWhileAVoterIsAway() {
-        finalizeTheUpgrade();
         links.cutOff(followers(leader).get(0).shared.brokerId());
 
         configure(leader, tiering(Mode.SWITCHED_OFF));
@@ -157,7 +154,6 @@ class TieredReplicasTest extends ThreeReplicas {
 
     @Test
     void aDeposedLeaderDeletesNothing() throws IOException {
-        finalizeTheUpgrade();
         List<String> before = objects(".segment");
         CompletableFuture<Boolean> question = switchOff();
         links.cutOff(leader.shared.brokerId());
@@ -172,7 +168,6 @@ class TieredReplicasTest extends ThreeReplicas {
 
     @Test
     void copiesThatAreLeftFromBeforeACompactionAreReplaced() {
-        finalizeTheUpgrade();
         compact(leader);
 
         configure(leader, tiering(Mode.COPYING));
@@ -185,6 +180,7 @@ class TieredReplicasTest extends ThreeReplicas {
 
     @Test
     void duringAnUpgradeSuchCopiesStopTheirLeaderAndTheNextOneReplacesThem() {
+        hosts.forEach(host -> host.levelOfStore = FeatureLevel.TIERING);
         hosts.forEach(this::compact);
 
         hosts.forEach(host -> configure(host, tiering(Mode.COPYING)));

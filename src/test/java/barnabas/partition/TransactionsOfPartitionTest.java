@@ -139,7 +139,7 @@ class TransactionsOfPartitionTest {
 
     /** Rules X25, X26 and X28. */
     @Test
-    void consumersOfCommittedRecordsWaitForTheMarker() {
+    void consumersOfCommittedRecordsWaitForTheMarker() throws Exception {
         produce(replica, -1, Batches.of("before"));
         begin(0, 70, "a");
         produce(replica, -1, Batches.of("after"));
@@ -155,9 +155,8 @@ class TransactionsOfPartitionTest {
         assertThat(end(1, true, 70)).isEqualTo(Errors.NONE);
         assertThat(result(woken)).isTrue();
         assertThat(replica.snapshot().lastStableOffset()).isEqualTo(4);
-        assertThat(replica.fetchToSend(1, -1, 1 << 20, true, READ_COMMITTED).records())
-                .isEqualTo(replica.fetchToSend(1, -1, 1 << 20, true, READ_UNCOMMITTED)
-                        .records());
+        assertThat(ReplicaHost.batchesOf(replica.fetchToSend(1, -1, 1 << 20, true, READ_COMMITTED)))
+                .isEqualTo(ReplicaHost.batchesOf(replica.fetchToSend(1, -1, 1 << 20, true, READ_UNCOMMITTED)));
     }
 
     /** Rules X28 and X32. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Order per key, back-off, delays, dead records and bounds (rules Q22 to Q33). */
 class OrderAndTimeTest {
-    private final QueueFixture queue = new QueueFixture(new QueueLimits(20, 5, 30, 4, 1024, 4096));
+    private final QueueFixture queue = new QueueFixture(new QueueLimits(20, 5, 30, 4, 1024, 4096, 10));
 
     @Test
     void theNextRecordOfAKeyComesWhenTheEndOfThePreviousOneIsSaved() {
@@ -150,7 +150,7 @@ class OrderAndTimeTest {
         queue.confirm("a", say(RELEASE, 0, 0));
         queue.fetch("a", 1);
         queue.confirm("a", say(REJECT, 0, 0));
-        queue.run(() -> queue.deliveries.redeliver(-1, JOBS, List.of(0L, 1L)));
+        queue.run(() -> queue.deliveries.redeliver(-1, JOBS, new RedeliveryRequest.Offsets(List.of(0L, 1L))));
 
         assertThat(queue.fetch("b", 2)).isEqualTo("0#1");
     }

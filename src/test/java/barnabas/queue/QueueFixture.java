@@ -33,6 +33,7 @@ final class QueueFixture implements QueueHost {
         long delayMs;
         boolean delayHeaders;
         String deadLetters;
+        boolean keepsFailed = true;
 
         QueueSettings build() {
             return new QueueSettings(
@@ -44,11 +45,12 @@ final class QueueFixture implements QueueHost {
                     true,
                     order,
                     backoffMs,
-                    4 * backoffMs,
+                    backoffMs < 0 ? 60_000 : 4 * backoffMs,
                     delayMs,
                     delayHeaders,
                     deadLetters,
-                    false);
+                    false,
+                    keepsFailed);
         }
     }
 

@@ -27,7 +27,7 @@ class SavedRecordsTest {
 
         assertThat(SavedRecords.encode(SavedRecords.encode(ranges), delays)).isEqualTo(ByteBuffer.wrap(head));
         assertThat(SavedRecords.of(new ShareState(1, 1, 2, 13, 9, ByteBuffer.wrap(head), ByteBuffer.allocate(0))))
-                .isEqualTo(new SavedRecords(ranges, List.of(), delays));
+                .isEqualTo(new SavedRecords(ranges, List.of(), delays, List.of()));
     }
 
     @Test
@@ -73,6 +73,11 @@ class SavedRecordsTest {
         assertThat(head).isLessThan(3000);
         assertThat(base + head)
                 .as("beside the longest name of a group")
+                .isLessThan(ReplicationLinks.REQUEST_MAX_AT_ALL_LEVELS - 2048);
+        List<OffsetRange> failed = LongStream.rangeClosed(0, QueueLimits.DEFAULT.failedRangesMax())
+                .mapToObj(n -> new OffsetRange(n << 33, (n << 33) + (1L << 32)))
+                .toList();
+        assertThat(SavedRecords.encodeBase(scattered, failed).remaining() + head)
                 .isLessThan(ReplicationLinks.REQUEST_MAX - 2048);
     }
 }

@@ -35,7 +35,7 @@ public final class CopyReports {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** Only an operator moves more replicas to one broker at a time. The progress of the further ones stays unknown. */
-    private static final int PARTITIONS_MAX = ReplicationLinks.REQUEST_MAX / UsagePage.PARTITION_BYTES;
+    private static final int PARTITIONS_MAX = ReplicationLinks.REQUEST_MAX_AT_ALL_LEVELS / UsagePage.PARTITION_BYTES;
 
     private final LinkCalls.Sender links;
 

@@ -37,7 +37,7 @@ record UsagePage(
     private static final int ENTRY_BYTES = PARTITION_BYTES + Integer.BYTES + 6 * Long.BYTES;
     private static final Usage.Disk UNKNOWN_DISK = new Usage.Disk(0, 0, 0);
 
-    static final int PARTITIONS_MAX = (ReplicationLinks.REQUEST_MAX - HEAD_BYTES) / ENTRY_BYTES;
+    static final int PARTITIONS_MAX = (ReplicationLinks.REQUEST_MAX_AT_ALL_LEVELS - HEAD_BYTES) / ENTRY_BYTES;
 
     static ByteBuffer encodeRequest(@Nullable TopicIdPartition after) {
         return after == null

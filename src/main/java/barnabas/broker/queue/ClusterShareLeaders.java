@@ -9,7 +9,9 @@ import barnabas.model.BrokerId;
 import barnabas.model.ShareStatus;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Redelivered;
+import barnabas.queue.RedeliveryRequest;
 import barnabas.replication.RequestKind;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,11 +57,12 @@ public final class ClusterShareLeaders implements ShareLeaders {
                     .thenApply(statuses ->
                             ShareRequestCodec.encode(statuses, metadata.image().featureLevel()));
         });
-        requests.serve(RequestKind.SHARE_REDELIVER, body -> {
-            ShareRequestCodec.Redeliver back = ShareRequestCodec.decodeRedeliver(body);
-            return local.redeliver(back.group(), back.partition(), back.offsets())
-                    .thenApply(ShareRequestCodec::encode);
-        });
+        requests.serve(RequestKind.SHARE_REDELIVER, body -> redeliverHere(ShareRequestCodec.decodeRedeliver(body)));
+        requests.serve(RequestKind.SHARE_FAILED, body -> redeliverHere(ShareRequestCodec.decodeFailed(body)));
+    }
+
+    private CompletionStage<ByteBuffer> redeliverHere(ShareRequestCodec.Redeliver back) {
+        return local.redeliver(back.group(), back.partition(), back.request()).thenApply(ShareRequestCodec::encode);
     }
 
     /** Asks all brokers, because this one may not know the newest leaders. */
@@ -125,15 +128,20 @@ public final class ClusterShareLeaders implements ShareLeaders {
 
     /** Sends as many of the first offsets as one request can have. */
     @Override
-    public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, List<Long> offsets) {
+    public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, RedeliveryRequest request) {
         Leaders.Leader leader = leader(partition);
-        List<Long> first = offsets.subList(0, Math.min(offsets.size(), ShareRequestCodec.OFFSETS_MAX));
+        RedeliveryRequest first = request instanceof RedeliveryRequest.Offsets(List<Long> offsets)
+                ? new RedeliveryRequest.Offsets(
+                        offsets.subList(0, Math.min(offsets.size(), ShareRequestCodec.OFFSETS_MAX)))
+                : request;
         return leader == null
                 ? CompletableFuture.completedFuture(NO_LEADER)
                 : redeliveries.send(
                         leader.broker(),
                         () -> local.redeliver(group, partition, first),
-                        RequestKind.SHARE_REDELIVER,
+                        request instanceof RedeliveryRequest.Failed
+                                ? RequestKind.SHARE_FAILED
+                                : RequestKind.SHARE_REDELIVER,
                         () -> ShareRequestCodec.encode(new ShareRequestCodec.Redeliver(group, partition, first)),
                         ShareRequestCodec::decodeRedelivered,
                         NO_LEADER);

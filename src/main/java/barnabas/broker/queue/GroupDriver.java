@@ -12,6 +12,7 @@ import barnabas.queue.QueueSettings;
 import barnabas.queue.QueueStep;
 import barnabas.queue.Read;
 import barnabas.queue.Redelivered;
+import barnabas.queue.RedeliveryRequest;
 import barnabas.queue.Scan;
 import barnabas.queue.ShareRequest;
 import barnabas.queue.ShareResponse;
@@ -87,9 +88,10 @@ final class GroupDriver {
         deliveries.handle(ticket, request);
     }
 
-    void redeliver(long ticket, TopicIdPartition partition, List<Long> offsets, CompletableFuture<Redelivered> reply) {
+    void redeliver(
+            long ticket, TopicIdPartition partition, RedeliveryRequest request, CompletableFuture<Redelivered> reply) {
         redeliveries.put(ticket, reply);
-        deliveries.redeliver(ticket, partition, offsets);
+        deliveries.redeliver(ticket, partition, request);
     }
 
     void onResult(WorkResult result) {

@@ -6,6 +6,7 @@ import barnabas.config.Setting;
 import barnabas.config.ShareRows;
 import barnabas.config.ShareStart;
 import barnabas.metadata.MetadataImage;
+import barnabas.model.FeatureLevel;
 import barnabas.queue.QueueSettings;
 import barnabas.queue.QueueSettings.Start;
 import java.util.Map;
@@ -50,7 +51,8 @@ public final class QueueConfigs {
                 value(own, ShareRows.DELAY_MS),
                 value(own, ShareRows.DELAY_HEADERS),
                 deadLetterTopic.isEmpty() ? null : deadLetterTopic,
-                value(own, ShareRows.DEAD_LETTER_COPIES));
+                value(own, ShareRows.DEAD_LETTER_COPIES),
+                image.featureLevel() >= FeatureLevel.FAILED_RECORDS);
     }
 
     private <T> T value(Map<String, String> own, Setting<T> setting) {

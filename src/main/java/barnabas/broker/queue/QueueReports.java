@@ -56,10 +56,13 @@ record QueueReports(String group, QueueContext context) {
         long rejected = records.stream()
                 .filter(record -> record.cause() == DeadCause.REJECTED)
                 .count();
-        String cause = rejected + " rejected and " + (records.size() - rejected) + " out of attempts, at the offsets "
-                + describeOffsets(records);
+        String cause = (dropped.kept() ? "" : rejected + " rejected and ") + (records.size() - rejected)
+                + " out of attempts, at the offsets " + describeOffsets(records);
         context.events()
-                .emit(event(EventKind.SHARE_RECORDS_DROPPED, dropped.partition(), cause)
+                .emit(event(
+                                dropped.kept() ? EventKind.SHARE_RECORDS_FAILED : EventKind.SHARE_RECORDS_DROPPED,
+                                dropped.partition(),
+                                cause)
                         .with("records", records.size())
                         .with("firstOffset", records.get(0).offset())
                         .with("lastOffset", records.getLast().offset()));

@@ -9,10 +9,10 @@ import barnabas.model.TopicIdPartition;
 import barnabas.queue.Deliveries;
 import barnabas.queue.QueueStatus;
 import barnabas.queue.Redelivered;
+import barnabas.queue.RedeliveryRequest;
 import barnabas.queue.SessionEnd;
 import barnabas.queue.ShareRequest;
 import barnabas.queue.ShareResponse;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -112,10 +112,10 @@ public final class Queues implements ShareLeaders {
     }
 
     @Override
-    public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, List<Long> offsets) {
+    public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, RedeliveryRequest request) {
         long ticket = numbers.incrementAndGet();
         CompletableFuture<Redelivered> reply = new CompletableFuture<>();
-        startAndTell(group, new ShareGroupActor.Redeliver(ticket, partition, offsets, reply));
+        startAndTell(group, new ShareGroupActor.Redeliver(ticket, partition, request, reply));
         return reply;
     }
 

@@ -16,10 +16,10 @@ import barnabas.queue.Deliveries;
 import barnabas.queue.Now;
 import barnabas.queue.QueueStatus;
 import barnabas.queue.Redelivered;
+import barnabas.queue.RedeliveryRequest;
 import barnabas.queue.SessionEnd;
 import barnabas.queue.ShareRequest;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +52,8 @@ final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
     record GetStatus(Set<TopicIdPartition> partitions, CompletableFuture<Map<TopicIdPartition, QueueStatus>> reply)
             implements Call {}
 
-    record Redeliver(long ticket, TopicIdPartition partition, List<Long> offsets, CompletableFuture<Redelivered> reply)
+    record Redeliver(
+            long ticket, TopicIdPartition partition, RedeliveryRequest request, CompletableFuture<Redelivered> reply)
             implements Call {}
 
     /** After a restart, the actor ignores the results of its earlier incarnation. */
@@ -147,7 +148,7 @@ final class ShareGroupActor extends AbstractBehavior<ShareGroupActor.Command> {
     }
 
     private Behavior<Command> onRedeliver(Redeliver call) {
-        return onCall(() -> driver.redeliver(call.ticket(), call.partition(), call.offsets(), call.reply()));
+        return onCall(() -> driver.redeliver(call.ticket(), call.partition(), call.request(), call.reply()));
     }
 
     private Behavior<Command> onCall(Runnable event) {

@@ -3,7 +3,7 @@ package barnabas.broker.queue;
 import barnabas.model.ShareStatus;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Redelivered;
-import java.util.List;
+import barnabas.queue.RedeliveryRequest;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -20,6 +20,6 @@ public interface ShareLeaders {
      */
     CompletionStage<Map<TopicIdPartition, ShareStatus>> status(String group, Map<TopicIdPartition, Long> startOffsets);
 
-    /** Makes finished records available again (rule Q31). */
-    CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, List<Long> offsets);
+    /** Makes finished or failed records available again, or discards failed ones (rules Q31, Q42). */
+    CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, RedeliveryRequest request);
 }

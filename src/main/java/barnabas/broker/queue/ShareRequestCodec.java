@@ -12,6 +12,7 @@ import barnabas.model.ShareStatus;
 import barnabas.model.ShareWait;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Redelivered;
+import barnabas.queue.RedeliveryRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -42,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * wait               int8 cause · int64 each: records, offset, time
  * group deleted      text group; the result is an error
  * redeliver request  text group · partition · int32 count · so many int64 offsets
- * redeliver result   error · int32 sent · int32 gone
+ * failed request     text group · partition · int32 most records · int8 discards, 0 or 1; from level 6 on
+ * result of both     error · int32 sent · int32 gone
  * state              int64 each: token, sequence, start offset, cursor, unfinished · bytes head · bytes base
  * status             int64 each: earliest offset, latest offset, oldest due · text each, empty for none: full, dead
  *                    letters blocked · int8 open, 0 or 1 · if open, int64 each: start offset, cursor, available,
@@ -62,7 +64,7 @@ final class ShareRequestCodec {
 
     record Status(String group, Map<TopicIdPartition, Long> startOffsets) {}
 
-    record Redeliver(String group, TopicIdPartition partition, List<Long> offsets) {}
+    record Redeliver(String group, TopicIdPartition partition, RedeliveryRequest request) {}
 
     // With so many partitions or offsets, a request and its response fit into their frames, whatever the group's name.
     static final int DROPS_MAX = 4000;
@@ -195,11 +197,23 @@ final class ShareRequestCodec {
     }
 
     static ByteBuffer encode(Redeliver back) {
-        int count = back.offsets().size();
-        ByteBuffer out = request(back.group(), PARTITION_BYTES + Integer.BYTES + count * Long.BYTES);
-        put(back.partition(), out).putInt(count);
-        back.offsets().forEach(out::putLong);
-        return out.flip();
+        return switch (back.request()) {
+            case RedeliveryRequest.Offsets(List<Long> offsets) -> {
+                ByteBuffer out = request(back.group(), PARTITION_BYTES + Integer.BYTES + offsets.size() * Long.BYTES);
+                put(back.partition(), out).putInt(offsets.size());
+                offsets.forEach(out::putLong);
+                yield out.flip();
+            }
+            case RedeliveryRequest.Failed(int max, boolean discards) ->
+                put(back.partition(), request(back.group(), PARTITION_BYTES + Integer.BYTES + 1))
+                        .putInt(max)
+                        .put((byte) (discards ? 1 : 0))
+                        .flip();
+        };
+    }
+
+    static Redeliver decodeFailed(ByteBuffer in) {
+        return new Redeliver(text(in), partition(in), new RedeliveryRequest.Failed(in.getInt(), in.get() != 0));
     }
 
     static Redeliver decodeRedeliver(ByteBuffer in) {
@@ -209,7 +223,7 @@ final class ShareRequestCodec {
         for (int left = in.getInt(); left > 0; left--) {
             offsets.add(in.getLong());
         }
-        return new Redeliver(group, partition, offsets);
+        return new Redeliver(group, partition, new RedeliveryRequest.Offsets(offsets));
     }
 
     static ByteBuffer encode(Redelivered result) {

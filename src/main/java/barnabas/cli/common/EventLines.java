@@ -118,6 +118,7 @@ public final class EventLines {
             case DEAD_LETTERS_BLOCKED -> "failed to write dead letters" + times(details);
             case SHARE_RECORDS_DROPPED ->
                 "dropped " + removeDetail(details, "records") + " records without dead letters";
+            case SHARE_RECORDS_FAILED -> "keeps " + removeDetail(details, "records") + " failed records";
             case SHARE_DELAY_SUSPECT -> "found a suspect delay" + times(details);
             case DEAD_LETTER_COPY_OMITTED -> "wrote a dead letter without its copy" + times(details);
             case CONFIG_CHANGED -> "has new settings (" + removeDetail(details, "keys") + ")";

@@ -6,6 +6,7 @@ import barnabas.cli.common.ManagementAddress;
 import barnabas.cli.common.ManagementOptions;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
+import barnabas.management.deadletters.DeadLetterViews.Discarded;
 import barnabas.management.deadletters.DeadLetterViews.SentBack;
 import barnabas.management.http.PathNames;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,14 +18,15 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas group redeliver}. Kafka's protocol has no request for this, so it uses the management port. */
 @Command(
         name = "redeliver",
-        description = "Send the dead letters of a share group back to it, from where the last such command ended.",
+        description = "Send the failed records and the dead letters of a share group back to it.",
         footer = {
             "",
             "The group's consumers may be running. They get the original records again, which other groups do not.",
             "",
             "Examples:",
             "  barnabas group redeliver workers --dry-run",
-            "  barnabas group redeliver workers --max 100"
+            "  barnabas group redeliver workers --max 100",
+            "  barnabas group redeliver workers --discard"
         })
 final class GroupRedeliverCommand extends Subcommand {
     /** A record is still dead for a moment after its dead letter is written. A full queue stays full for longer. */
@@ -40,6 +42,9 @@ final class GroupRedeliverCommand extends Subcommand {
 
     @Option(names = "--dry-run", description = "Only show what would be sent back")
     private boolean dryRun;
+
+    @Option(names = "--discard", description = "Forget the failed records for good, and send nothing back")
+    private boolean discard;
 
     @Mixin
     private final FormatOption format = new FormatOption();
@@ -58,6 +63,9 @@ final class GroupRedeliverCommand extends Subcommand {
         if (max < 1) {
             throw CommandFailure.usage("--max must be at least 1.");
         }
+        if (discard) {
+            return discardFailed();
+        }
         request(max);
         boolean isComplete;
         try {
@@ -69,6 +77,20 @@ final class GroupRedeliverCommand extends Subcommand {
             throw CommandFailure.failed(
                     "The leaders take no more records back now. Run the command again when the group"
                             + " has worked off its open records; `barnabas group lag` shows them.");
+        }
+        return 0;
+    }
+
+    private int discardFailed() throws Exception {
+        JsonNode body = post(max, ",\"discard\":true");
+        Discarded result = new Discarded(
+                body.path("discarded").asLong(), body.path("remaining").asLong());
+        terminal.print(format.of(
+                result,
+                () -> (dryRun ? "Would discard: " : "Discarded: ") + result.discarded() + ". Remaining: "
+                        + result.remaining() + ".\n"));
+        if (result.remaining() > 0 && result.discarded() < max) {
+            throw CommandFailure.failed("Not all leaders have answered. Run the command again.");
         }
         return 0;
     }
@@ -92,14 +114,19 @@ final class GroupRedeliverCommand extends Subcommand {
         return true;
     }
 
-    private void request(long most) throws InterruptedException {
+    /** @param furtherFields brokers of older versions refuse a field that they do not know */
+    private JsonNode post(long most, String furtherFields) throws InterruptedException {
         ManagementAddress.Answer answer = management.post(
                 "/api/groups/" + PathNames.encode(group) + "/redeliver",
-                "{\"max\":" + most + ",\"dryRun\":" + dryRun + "}");
+                "{\"max\":" + most + ",\"dryRun\":" + dryRun + furtherFields + "}");
         if (answer.error() != null) {
             throw CommandFailure.failed(answer.error());
         }
-        JsonNode body = answer.body();
+        return answer.body();
+    }
+
+    private void request(long most) throws InterruptedException {
+        JsonNode body = post(most, "");
         total = new SentBack(
                 total.sent() + body.path("sent").asLong(),
                 total.gone() + body.path("gone").asLong(),

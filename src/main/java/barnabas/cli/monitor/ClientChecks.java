@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -49,6 +50,16 @@ record ClientChecks(DoctorReport findings) {
             }
         }
         findings.checkPartitions(count, Affected.all(leaderless), Affected.all(outOfSync));
+    }
+
+    void checkSingleReplicas(int brokers, Collection<TopicDescription> topics) {
+        findings.checkSingleReplicas(
+                brokers,
+                topics.stream()
+                        .filter(topic -> topic.partitions().stream()
+                                .anyMatch(each -> each.replicas().size() == 1))
+                        .map(TopicDescription::name)
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     /** @param open the replicas that the broker has open */

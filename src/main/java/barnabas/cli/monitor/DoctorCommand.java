@@ -112,6 +112,7 @@ public final class DoctorCommand extends KafkaCommand {
         Collection<TopicDescription> topics = ExpectedReplicas.describeAll(admin);
         ClientChecks checks = new ClientChecks(findings);
         checks.checkPartitions(topics);
+        checks.checkSingleReplicas(brokers.size(), topics);
         open.forEach((broker, replicas) -> checks.checkOfflineReplicas(broker, topics, replicas));
         checkQueues(admin, findings);
     }

@@ -167,7 +167,9 @@ record ClusterPages(Api api, Pages pages, InstantSource clock) {
                 "problems",
                 QueuePages.problems(group),
                 "waits",
-                QueuePages.waits(group)));
+                QueuePages.waits(group),
+                "failed",
+                QueuePages.failed(group)));
         if (!(group.get("share") instanceof Map<?, ?> share) || share.get("deadLetterTopic") == null) {
             return pageWithEvents("group", both, "", form, parts);
         }

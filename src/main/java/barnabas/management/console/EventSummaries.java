@@ -67,6 +67,7 @@ final class EventSummaries {
             "remote-damaged",
             "share-records-expired",
             "share-records-dropped",
+            "share-records-failed",
             "dead-letters-blocked",
             "events-lost");
     private static final Set<String> WARNING = Set.of(

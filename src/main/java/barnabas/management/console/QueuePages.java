@@ -42,6 +42,12 @@ record QueuePages(Api api, Pages pages, ClusterPages cluster) {
                 : List.of();
     }
 
+    static long failed(Map<String, Object> group) {
+        return partitions(group).stream()
+                .mapToLong(each -> each.get("failed") instanceof Number failed ? failed.longValue() : 0)
+                .sum();
+    }
+
     /** For each cause, the wait that ends first, so that the page shows when the next record is due. */
     static List<Map<String, Object>> waits(Map<String, Object> group) {
         record Wait(String partition, Map<?, ?> fields) {

@@ -18,6 +18,7 @@ import barnabas.metadata.TopicImage;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import barnabas.queue.Redelivered;
+import barnabas.queue.RedeliveryRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -161,10 +162,10 @@ final class ClusterLetters implements Redelivery.Cluster {
             });
         }
         return parts.leaders()
-                .redeliver(group, source.topicIdPartition(), offsets)
+                .redeliver(group, source.topicIdPartition(), new RedeliveryRequest.Offsets(offsets))
                 .thenApply(result -> {
                     if (result.error() != Errors.NONE) {
-                        throw refused(partition, result.error());
+                        throw refused(group, partition, result.error());
                     }
                     return result;
                 });
@@ -198,7 +199,7 @@ final class ClusterLetters implements Redelivery.Cluster {
                 });
     }
 
-    private Refusal refused(TopicPartition source, Errors error) {
+    static Refusal refused(String group, TopicPartition source, Errors error) {
         return error == Errors.GROUP_ID_NOT_FOUND || error == Errors.UNKNOWN_MEMBER_ID
                 ? new Refusal(
                         StatusCodes.CONFLICT,

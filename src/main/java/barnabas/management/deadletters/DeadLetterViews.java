@@ -26,4 +26,7 @@ public final class DeadLetterViews {
             long gone,
             long remaining,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long goneWithCopy) {}
+
+    /** The failed records that were discarded, and those that are left. */
+    public record Discarded(long discarded, long remaining) {}
 }

@@ -15,10 +15,13 @@ import akka.http.javadsl.server.Route;
 import barnabas.broker.ClusterView;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.config.ShareRows;
+import barnabas.events.ChangeEvents;
 import barnabas.events.Events;
+import barnabas.management.deadletters.DeadLetterViews.Discarded;
 import barnabas.management.deadletters.DeadLetterViews.SentBack;
 import barnabas.management.groups.GroupPositions;
 import barnabas.management.groups.GroupResponders;
+import barnabas.management.groups.GroupViews;
 import barnabas.management.http.Endpoint;
 import barnabas.management.http.Json;
 import barnabas.management.http.JsonPost;
@@ -27,6 +30,7 @@ import barnabas.management.http.Subject;
 import barnabas.management.http.Visitor;
 import barnabas.management.messages.TopicRecords;
 import barnabas.metadata.TopicImage;
+import barnabas.model.FeatureLevel;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.List;
@@ -36,9 +40,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /api/groups/GROUP/redeliver} sends the dead letters of a share group back to it (rule Q31). The visitor
+ * {@code POST /api/groups/GROUP/redeliver} sends the failed records and the dead letters of a share group back to it,
+ * or discards the failed records (rules Q31, Q42). The visitor
  * needs READ on the group, on the dead-letter topic and on the topics of the records (rule Q37).
  * {@code GET /api/groups/GROUP/dead-letters} counts those that have not been sent back.
  */
@@ -48,6 +55,12 @@ public final class DeadLettersApi implements Subject {
 
     /** The most requests at once. Each has a megabyte of batches in memory, and decompresses them. */
     private static final int RUNNING_MAX = 4;
+
+    private record Order(HttpRequest request, String group, long max, boolean dryRun) {}
+
+    private interface Change {
+        void record(ChangeEvents events, String group, long records);
+    }
 
     private final ClusterLetters.Parts parts;
     private final Events auditLog;
@@ -94,42 +107,93 @@ public final class DeadLettersApi implements Subject {
     }
 
     private Route redeliver(HttpRequest request, String group) {
-        return new JsonPost("max", "dryRun").route(request, body -> {
+        return new JsonPost("max", "dryRun", "discard").route(request, body -> {
             JsonNode max = body.path("max");
             JsonNode dryRun = body.path("dryRun");
+            JsonNode discard = body.path("discard");
             if (!body.isObject()
                     || !(max.isMissingNode() || (max.isIntegralNumber() && max.canConvertToLong() && max.asLong() > 0))
-                    || !(dryRun.isMissingNode() || dryRun.isBoolean())) {
+                    || !(dryRun.isMissingNode() || dryRun.isBoolean())
+                    || !(discard.isMissingNode() || discard.isBoolean())) {
                 return Json.refuse(
                         StatusCodes.BAD_REQUEST,
                         "Expected {} or a body like {\"max\":100,\"dryRun\":true}. max is a whole number from 1 on.");
             }
-            return redeliver(request, group, max.asLong(Long.MAX_VALUE), dryRun.asBoolean())
-                    .thenApply(Json::ok);
+            Order order = new Order(request, group, max.asLong(Long.MAX_VALUE), dryRun.asBoolean());
+            return discard.asBoolean()
+                    ? withFailedRecords(order, failed -> discard(order, failed)).thenApply(Json::ok)
+                    : sendBack(order).thenApply(Json::ok);
         });
     }
 
-    private CompletionStage<SentBack> redeliver(HttpRequest request, String group, long max, boolean dryRun) {
-        String name = deadLetterTopic(request, group);
+    private <T> CompletionStage<T> withFailedRecords(Order order, Function<FailedRedelivery, CompletionStage<T>> work) {
+        String group = order.group();
         begin(group);
         return CompletableFuture.completedFuture(group)
                 .thenCompose(parts.positions()::describe)
                 .thenCompose(found -> {
-                    if (found.filter(each -> each.type().equals(SHARE)).isEmpty()) {
-                        throw new Refusal(StatusCodes.NOT_FOUND, "There is no share group '" + group + "'.");
-                    }
-                    TopicImage topic = existing(group, name);
-                    ClusterLetters letters = new ClusterLetters(
-                            parts, group, topic, dryRun, source -> Visitor.require(request, READ, TOPIC, source));
-                    return letters.spans()
-                            .thenCompose(new Redelivery(letters, max, System::nanoTime, parts.blocking())::run);
+                    GroupViews.Share share = found.map(GroupViews.Group::share)
+                            .orElseThrow(() ->
+                                    new Refusal(StatusCodes.NOT_FOUND, "There is no share group '" + group + "'."));
+                    FailedRedelivery failed = new FailedRedelivery(parts.leaders(), group, share.partitions());
+                    failed.topics()
+                            .forEach(topic -> requireRead(
+                                    order.request(), topic, "each topic of '" + group + "' with failed records"));
+                    return work.apply(failed);
                 })
-                .whenComplete((result, failure) -> {
-                    end(group);
-                    if (!dryRun && result != null && result.sent() > 0) {
-                        Visitor.changes(request, auditLog).deadLettersRedelivered(group, result.sent());
-                    }
+                .whenComplete((result, failure) -> end(group));
+    }
+
+    private CompletionStage<Discarded> discard(Order order, FailedRedelivery failed) {
+        return failed.run(order.max(), true, order.dryRun()).thenApply(result -> {
+            audit(order, result.done(), ChangeEvents::failedRecordsDiscarded);
+            return new Discarded(result.done(), result.remaining());
+        });
+    }
+
+    private CompletionStage<SentBack> sendBack(Order order) {
+        String name = deadLetterTopic(order.request(), order.group());
+        return withFailedRecords(order, failed -> {
+            boolean isMissing = parts.cluster().image().topic(name) == null;
+            boolean keepsFailed = parts.cluster().image().featureLevel() >= FeatureLevel.FAILED_RECORDS;
+            // Without letters to look at, the request is only good for failed records.
+            TopicImage topic = isMissing && (name.isEmpty() ? keepsFailed : failed.count() > 0)
+                    ? null
+                    : existing(order.group(), name);
+            return failed.run(order.max(), false, order.dryRun()).thenCompose(first -> {
+                audit(order, first.done(), ChangeEvents::deadLettersRedelivered);
+                return sendLetters(order, topic, order.max() - first.done())
+                        .thenApply(letters -> new SentBack(
+                                first.done() + letters.sent(),
+                                letters.gone(),
+                                first.remaining() + letters.remaining(),
+                                letters.goneWithCopy()));
+            });
+        });
+    }
+
+    private CompletionStage<SentBack> sendLetters(Order order, @Nullable TopicImage topic, long max) {
+        if (topic == null) {
+            return CompletableFuture.completedFuture(new SentBack(0, 0, 0, 0));
+        }
+        ClusterLetters letters = new ClusterLetters(
+                parts,
+                order.group(),
+                topic,
+                order.dryRun(),
+                source -> Visitor.require(order.request(), READ, TOPIC, source));
+        return letters.spans()
+                .thenCompose(new Redelivery(letters, max, System::nanoTime, parts.blocking())::run)
+                .thenApply(result -> {
+                    audit(order, result.sent(), ChangeEvents::deadLettersRedelivered);
+                    return result;
                 });
+    }
+
+    private void audit(Order order, long records, Change change) {
+        if (!order.dryRun() && records > 0) {
+            change.record(Visitor.changes(order.request(), auditLog), order.group(), records);
+        }
     }
 
     private TopicImage existing(String group, String name) {
@@ -150,17 +214,20 @@ public final class DeadLettersApi implements Subject {
     private String deadLetterTopic(HttpRequest request, String group) {
         String name = Objects.requireNonNullElse(
                 ShareRows.DEAD_LETTER_TOPIC.ofGroup(parts.cluster().image().groupConfigs(group)), "");
+        if (!name.isEmpty()) {
+            requireRead(request, name, "the dead-letter topic of '" + group + "'");
+        }
+        return name;
+    }
+
+    /** The refusal has {@code inWords} in place of a name that the visitor may not see. */
+    private static void requireRead(HttpRequest request, String topic, String inWords) {
         try {
-            if (!name.isEmpty()) {
-                Visitor.require(request, READ, TOPIC, name);
-            }
-            return name;
+            Visitor.require(request, READ, TOPIC, topic);
         } catch (Refusal refusal) {
-            throw Visitor.of(request).mayDescribe(TOPIC, name)
+            throw Visitor.of(request).mayDescribe(TOPIC, topic)
                     ? refusal
-                    : new Refusal(
-                            StatusCodes.FORBIDDEN,
-                            "This needs an ACL for READ on the dead-letter topic of '" + group + "'.");
+                    : new Refusal(StatusCodes.FORBIDDEN, "This needs an ACL for READ on " + inWords + ".");
         }
     }
 

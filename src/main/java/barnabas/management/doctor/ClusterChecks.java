@@ -23,6 +23,7 @@ record ClusterChecks(ApiReader api, DoctorReport findings) {
             findings.checkController(
                     cluster.hasNonNull("controller") ? cluster.get("controller").asInt() : null);
             checkPartitions(cluster);
+            checkSingleReplicas(cluster.path("brokers").size());
             checkDisks();
             ManagementChecks checks = new ManagementChecks(api, findings);
             checks.checkBrokers("that of broker " + self);
@@ -45,6 +46,25 @@ record ClusterChecks(ApiReader api, DoctorReport findings) {
                 cluster.path("partitions").asInt(),
                 new Affected(withoutLeader, leaderless),
                 new Affected(cluster.path("underReplicated").asInt() - withoutLeader, outOfSync));
+    }
+
+    private void checkSingleReplicas(int brokers) throws InterruptedException {
+        SortedSet<String> single = new TreeSet<>();
+        try {
+            // The names of topics need no escaping in a query.
+            for (String after = ""; after != null; ) {
+                JsonNode page = api.get("/api/topics?limit=" + RequestLimits.PAGE_MAX + "&after=" + after);
+                for (JsonNode topic : page.path("topics")) {
+                    if (topic.path("replicationFactor").asInt() == 1) {
+                        single.add(topic.path("name").asText());
+                    }
+                }
+                after = page.path("next").asText(null);
+            }
+            findings.checkSingleReplicas(brokers, single);
+        } catch (ApiReader.RequestFailed unavailable) {
+            findings.addUnchecked("replication", unavailable.sentence());
+        }
     }
 
     private void checkDisks() throws InterruptedException {

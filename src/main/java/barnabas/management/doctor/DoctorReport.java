@@ -1,5 +1,6 @@
 package barnabas.management.doctor;
 
+import barnabas.input.ShellWords;
 import barnabas.management.doctor.DoctorViews.Finding;
 import barnabas.metadata.BrokerRemoval;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,6 +24,9 @@ public final class DoctorReport {
 
     private static final double GIB = 1 << 30;
     private static final int NAMED_MAX = 5;
+
+    /** The fewest replicas that go on after one has failed. */
+    private static final int SAFE_FACTOR = 3;
 
     /**
      * Partitions with the same fault.
@@ -180,6 +184,17 @@ public final class DoctorReport {
                     "start a majority of the metadata's voters: see barnabas cluster status");
         } else {
             addOk("controller", "broker " + controller);
+        }
+    }
+
+    /** @param topics those with a single replica, which may be what their owner wants */
+    public void checkSingleReplicas(int brokers, SortedSet<String> topics) {
+        if (brokers >= SAFE_FACTOR && !topics.isEmpty()) {
+            addNote(
+                    "replication",
+                    "these topics have one replica, so they are lost with its disk: " + String.join(", ", topics),
+                    "`barnabas topic replicate " + ShellWords.last(topics.first()) + " " + SAFE_FACTOR
+                            + "` adds replicas; --all in place of the name does so for each topic");
         }
     }
 

@@ -30,7 +30,7 @@ public final class QueueLosses {
         DROPPED(
                 EventKind.SHARE_RECORDS_DROPPED,
                 "dropped records without dead letters",
-                "set errors.deadletterqueue.topic.name and barnabas.share.backoff.ms with `barnabas group config`;"
+                "set errors.deadletterqueue.topic.name with `barnabas group config`;"
                         + " `barnabas consume --from OFFSET` still shows the records"),
         SUSPECT_DELAY(
                 EventKind.SHARE_DELAY_SUSPECT,

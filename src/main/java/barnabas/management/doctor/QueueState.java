@@ -32,7 +32,8 @@ public record QueueState(String group, int members, List<Partition> partitions) 
             long expired,
             @Nullable String full,
             @Nullable String deadLettersBlocked,
-            List<Wait> waits) {
+            List<Wait> waits,
+            long failed) {
         public String name() {
             return topic + "-" + partition;
         }
@@ -47,6 +48,9 @@ public record QueueState(String group, int members, List<Partition> partitions) 
             }
             if (expired > 0) {
                 problems.add("records were deleted before the group had finished them");
+            }
+            if (failed > 0) {
+                problems.add(failed + " failed records wait for `barnabas group redeliver`");
             }
             return problems;
         }
@@ -91,7 +95,8 @@ public record QueueState(String group, int members, List<Partition> partitions) 
                 json.path("expired").asLong(),
                 json.path("full").asText(null),
                 json.path("deadLettersBlocked").asText(null),
-                waits(json.path("waits")));
+                waits(json.path("waits")),
+                json.path("failed").asLong());
     }
 
     private static Records records(JsonNode json) {

@@ -2,6 +2,7 @@ package barnabas.management.doctor;
 
 import barnabas.events.Durations;
 import barnabas.events.Printable;
+import barnabas.input.ShellWords;
 import barnabas.model.ShareWait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,13 +28,19 @@ public final class StuckQueue {
 
     private StuckQueue() {}
 
-    /** At most one for each partition. Empty if all is well. */
+    /** For each partition, at most one besides its failed records. Empty if all is well. */
     private static List<Obstacle> obstacles(QueueState queue) {
         List<Obstacle> obstacles = new ArrayList<>();
         for (QueueState.Partition partition : queue.partitions()) {
             Obstacle obstacle = obstacle(queue, partition);
             if (obstacle != null) {
                 obstacles.add(obstacle);
+            }
+            if (partition.failed() > 0) {
+                obstacles.add(new Obstacle(
+                        partition.failed() + " records of " + partition.name() + " have failed in all their attempts",
+                        "mend the cause, and send them back with `barnabas group redeliver "
+                                + ShellWords.last(queue.group()) + "`; --discard forgets them"));
             }
         }
         return obstacles;

@@ -1,6 +1,7 @@
 package barnabas.management.groups;
 
 import barnabas.metadata.TopicImage;
+import barnabas.queue.OffsetRange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -84,6 +85,7 @@ public final class GroupViews {
      * and null if the leader had no time to read it.
      * {@code records} is also null while no consumer fetches. {@code expired} counts the offsets that were deleted
      * meanwhile, from {@code start} on. {@code full} and {@code deadLettersBlocked} name the cause of a problem.
+     * {@code failed} and {@code failedRanges} are from the coordinator, so they are always known (rule Q40).
      */
     public record SharePartition(
             String topic,
@@ -97,7 +99,9 @@ public final class GroupViews {
             long expired,
             @Nullable String full,
             @Nullable String deadLettersBlocked,
-            List<ShareWaiting> waits) {
+            List<ShareWaiting> waits,
+            long failed,
+            int failedRanges) {
         public SharePartition {
             waits = Objects.requireNonNullElse(waits, List.of()); // an older broker sends none
         }
@@ -118,7 +122,27 @@ public final class GroupViews {
                     0,
                     null,
                     null,
-                    List.of());
+                    List.of(),
+                    0,
+                    0);
+        }
+
+        SharePartition withFailed(List<OffsetRange> ranges, long furtherExpired) {
+            return new SharePartition(
+                    topic,
+                    topicId,
+                    partition,
+                    start,
+                    end,
+                    lagRecords,
+                    oldestSeconds,
+                    records,
+                    expired + furtherExpired,
+                    full,
+                    deadLettersBlocked,
+                    waits,
+                    ranges.stream().mapToLong(OffsetRange::size).sum() - furtherExpired,
+                    ranges.size());
         }
 
         SharePartition blockedBecause(String cause) {
@@ -134,7 +158,9 @@ public final class GroupViews {
                     expired,
                     full,
                     cause,
-                    waits);
+                    waits,
+                    failed,
+                    failedRanges);
         }
     }
 

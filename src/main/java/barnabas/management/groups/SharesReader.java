@@ -9,6 +9,8 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
 import barnabas.model.ShareStatus;
 import barnabas.model.TopicIdPartition;
+import barnabas.queue.OffsetRange;
+import barnabas.queue.SavedRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,7 +86,9 @@ public final class SharesReader {
         group.shares().forEach((id, stored) -> {
             TopicImage topic = image.topic(id.topicId());
             if (topic != null) {
-                partitions.add(partition(topic, id.partition(), stored.startOffset(), lags.get(id), nowMs));
+                List<OffsetRange> failed = SavedRecords.of(stored).failed();
+                partitions.add(partition(topic, id.partition(), stored.startOffset(), lags.get(id), nowMs)
+                        .withFailed(failed, countDeleted(failed, lags.get(id))));
             }
         });
         partitions.sort(GroupViews.SharePartition.IN_ORDER);
@@ -121,7 +125,18 @@ public final class SharesReader {
                 open == null ? Math.max(0, status.earliestOffset() - lag.startOffset()) : 0,
                 status.full(),
                 status.deadLettersBlocked(),
-                status.waits().stream().map(WaitDescriptions::view).toList());
+                status.waits().stream().map(WaitDescriptions::view).toList(),
+                0,
+                0);
+    }
+
+    /** Retention may have deleted failed records since the last save. */
+    private static long countDeleted(List<OffsetRange> failed, ShareLags.@Nullable Lag lag) {
+        ShareStatus status = lag == null ? null : lag.status();
+        long logStart = status == null ? 0 : status.earliestOffset();
+        return failed.stream()
+                .mapToLong(range -> Math.clamp(logStart - range.first(), 0, range.size()))
+                .sum();
     }
 
     private static @Nullable Double ageSeconds(long dueMs, long nowMs) {

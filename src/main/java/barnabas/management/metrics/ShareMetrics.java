@@ -88,6 +88,16 @@ final class ShareMetrics {
                 partitions.stream().mapToLong(SharePartition::expired).sum(),
                 labels);
         families.gauge(
+                "barnabas_share_failed_records",
+                "Records that are out of attempts and have no dead letter. They wait to be sent back or discarded.",
+                partitions.stream().mapToLong(SharePartition::failed).sum(),
+                labels);
+        families.gauge(
+                "barnabas_share_failed_ranges",
+                "The most ranges of failed records in one partition. At 10,000, the partition waits.",
+                partitions.stream().mapToInt(SharePartition::failedRanges).max().orElseThrow(),
+                labels);
+        families.gauge(
                 "barnabas_share_partitions_full",
                 "Partitions in which a share group takes in no further records.",
                 partitions.stream().filter(each -> each.full() != null).count(),

@@ -85,7 +85,7 @@ class ClusterUsageTest {
         return new UsageResponder(() -> to.equals(TWO) ? replicas : List.of(), disk, Runnable::run)
                 .respond(body)
                 .thenApply(page -> {
-                    assertThat(page.remaining()).isLessThanOrEqualTo(ReplicationLinks.REQUEST_MAX);
+                    assertThat(page.remaining()).isLessThanOrEqualTo(ReplicationLinks.REQUEST_MAX_AT_ALL_LEVELS);
                     return page;
                 });
     }

@@ -23,7 +23,28 @@ class QueueConfigsTest {
     void aGroupWithoutSettingsHasKafkasDefaults() {
         assertThat(of(Map.of(), Map.of()))
                 .isEqualTo(new QueueSettings(
-                        new Start.Latest(), false, 30_000, 5, 2000, true, false, 0, 60_000, 0, false, null, false));
+                        new Start.Latest(),
+                        false,
+                        30_000,
+                        5,
+                        2000,
+                        true,
+                        false,
+                        -1,
+                        60_000,
+                        0,
+                        false,
+                        null,
+                        false,
+                        true));
+    }
+
+    @Test
+    void failedRecordsAreKeptOnlyWhenAllLeadersKnowThem() {
+        assertThat(new QueueConfigs(Map.of(), 1)
+                        .of(Clusters.atLevel(5), "workers")
+                        .keepsFailed())
+                .isFalse();
     }
 
     @Test
@@ -45,7 +66,20 @@ class QueueConfigsTest {
 
         assertThat(of(Map.of(), own))
                 .isEqualTo(new QueueSettings(
-                        new Start.ByDuration(2000), true, 16_000, 3, 150, false, true, 7, 8, 9, true, "dlq.a", true));
+                        new Start.ByDuration(2000),
+                        true,
+                        16_000,
+                        3,
+                        150,
+                        false,
+                        true,
+                        7,
+                        8,
+                        9,
+                        true,
+                        "dlq.a",
+                        true,
+                        true));
     }
 
     @Test

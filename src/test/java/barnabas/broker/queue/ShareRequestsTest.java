@@ -21,6 +21,7 @@ import barnabas.model.ShareStatus;
 import barnabas.model.ShareWait;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Redelivered;
+import barnabas.queue.RedeliveryRequest;
 import barnabas.replication.NoReplicationLinks;
 import barnabas.replication.NoResponseException;
 import barnabas.replication.ReplicationLinks;
@@ -110,7 +111,7 @@ class ShareRequestsTest {
         }
 
         private CompletionStage<ByteBuffer> fitting(ByteBuffer body) {
-            return body.remaining() <= ReplicationLinks.REQUEST_MAX
+            return body.remaining() <= ReplicationLinks.REQUEST_MAX_AT_ALL_LEVELS
                     ? completedFuture(body.slice())
                     : CompletableFuture.failedFuture(new NoResponseException("too long"));
         }
@@ -135,8 +136,10 @@ class ShareRequestsTest {
         }
 
         @Override
-        public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, List<Long> offsets) {
-            return answer(new Redelivered(Errors.NONE, offsets.size() - 1, 1), group, partition, offsets);
+        public CompletionStage<Redelivered> redeliver(
+                String group, TopicIdPartition partition, RedeliveryRequest request) {
+            int count = request instanceof RedeliveryRequest.Offsets(List<Long> offsets) ? offsets.size() : 1;
+            return answer(new Redelivered(Errors.NONE, count - 1, 1), group, partition, request);
         }
     }
 
@@ -266,13 +269,24 @@ class ShareRequestsTest {
     @Test
     void theLeaderGetsAsManyOffsetsBackAsFitIntoARequest() {
         List<Long> offsets = LongStream.range(0, 20_000).boxed().toList();
-        assertThat(one.all.redeliver(GROUP, FIRST, offsets))
+        assertThat(one.all.redeliver(GROUP, FIRST, new RedeliveryRequest.Offsets(offsets)))
                 .isCompletedWithValue(Redelivered.refused(Errors.NOT_LEADER_OR_FOLLOWER));
         leads(2, 0);
 
-        assertThat(one.all.redeliver(LONGEST_NAME, FIRST, offsets))
+        assertThat(one.all.redeliver(LONGEST_NAME, FIRST, new RedeliveryRequest.Offsets(offsets)))
                 .isCompletedWithValue(new Redelivered(Errors.NONE, 9999, 1));
-        assertThat(two.received).containsExactly(List.of(LONGEST_NAME, FIRST, offsets.subList(0, 10_000)));
+        assertThat(two.received)
+                .containsExactly(
+                        List.of(LONGEST_NAME, FIRST, new RedeliveryRequest.Offsets(offsets.subList(0, 10_000))));
+    }
+
+    @Test
+    void aRequestForFailedRecordsReachesTheLeader() {
+        leads(2, 0);
+        RedeliveryRequest request = new RedeliveryRequest.Failed(7, true);
+
+        assertThat(one.all.redeliver(GROUP, FIRST, request)).isCompletedWithValue(new Redelivered(Errors.NONE, 0, 1));
+        assertThat(two.received).containsExactly(List.of(GROUP, FIRST, request));
     }
 
     @Test

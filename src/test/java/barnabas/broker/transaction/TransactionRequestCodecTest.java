@@ -120,7 +120,7 @@ class TransactionRequestCodecTest {
         TopicPartition longest = new TopicPartition("t".repeat(249), 0);
         assertThat(TransactionRequestCodec.encode(new OpenTransactionsRequest(longest, producers))
                         .remaining())
-                .isLessThan(ReplicationLinks.REQUEST_MAX);
+                .isLessThan(ReplicationLinks.REQUEST_MAX_AT_ALL_LEVELS);
     }
 
     @Test

@@ -57,6 +57,19 @@ class ClientChecksTest {
     }
 
     @Test
+    void aTopicWithOneReplicaIsNamedInAClusterOfThree() {
+        List<TopicDescription> topics = List.of(
+                topic("orders", ONE, ONE, TWO),
+                new TopicDescription(
+                        "early", false, List.of(new TopicPartitionInfo(0, ONE, List.of(ONE), List.of(ONE)))));
+        checks.checkSingleReplicas(2, topics);
+        assertThat(findings.all()).isEmpty();
+
+        checks.checkSingleReplicas(3, topics);
+        assertThat(findings.text()).contains("lost with its disk: early\n", "`barnabas topic replicate early 3`");
+    }
+
+    @Test
     void anOfflineReplicaOfARunningBrokerIsAProblem() {
         List<TopicDescription> topics = List.of(topic("orders", ONE, ONE), topic("payments", ONE, ONE, TWO));
         checks.checkOfflineReplicas(

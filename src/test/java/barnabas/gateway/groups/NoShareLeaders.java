@@ -4,7 +4,7 @@ import barnabas.broker.queue.ShareLeaders;
 import barnabas.model.ShareStatus;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.Redelivered;
-import java.util.List;
+import barnabas.queue.RedeliveryRequest;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +25,7 @@ class NoShareLeaders implements ShareLeaders {
     }
 
     @Override
-    public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, List<Long> offsets) {
+    public CompletionStage<Redelivered> redeliver(String group, TopicIdPartition partition, RedeliveryRequest request) {
         return CompletableFuture.completedFuture(Redelivered.refused(Errors.NOT_LEADER_OR_FOLLOWER));
     }
 }

@@ -165,7 +165,8 @@ final class QueueWorkload implements AutoCloseable {
                                             Long.parseLong(header(letter, "offset"))),
                                     Integer.parseInt(header(letter, "delivery.count"))));
             if (!group.hasDeadLetters()) {
-                readDropEvents(group);
+                readDropEvents(group, "share-records-dropped");
+                readDropEvents(group, "share-records-failed");
             }
             System.out.println(group);
             Map<Anomaly, List<String>> found = group.history().check(log);
@@ -190,12 +191,12 @@ final class QueueWorkload implements AutoCloseable {
         return new String(letter.headers().lastHeader("__dlq.errors." + name).value(), UTF_8);
     }
 
-    private void readDropEvents(WorkingGroup group) throws Exception {
+    private void readDropEvents(WorkingGroup group, String kind) throws Exception {
         for (Node node : cluster.nodes()) {
             for (int partition = 0; partition < PARTITIONS; partition++) {
                 String events = cluster.broker(node.id())
-                        .get("/api/events?kind=share-records-dropped&limit=1000&broker=" + node.id() + "&group="
-                                + group.name() + "&topic=" + TOPIC + "&partition=" + partition);
+                        .get("/api/events?kind=" + kind + "&limit=1000&broker=" + node.id() + "&group=" + group.name()
+                                + "&topic=" + TOPIC + "&partition=" + partition);
                 for (JsonNode details : new ObjectMapper().readTree(events).findValues("details")) {
                     group.history()
                             .dropped(

@@ -90,7 +90,7 @@ class ShareSourceAttemptsIT {
         try {
             await().untilAsserted(() -> assertThat(accepted).containsExactlyInAnyOrderElementsOf(numbers(1, 8)));
             await().untilAsserted(() -> assertThat(cluster.broker(1).get("/api/events?group=poisoned"))
-                    .containsOnlyOnce("share-records-dropped")
+                    .containsOnlyOnce("share-records-failed")
                     .contains("1 out of attempts"));
             assertThat(notAlone).isEmpty();
         } finally {

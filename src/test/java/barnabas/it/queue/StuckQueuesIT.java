@@ -178,13 +178,49 @@ class StuckQueuesIT extends ShareContract {
     @Test
     void jobsThatAreDroppedWithoutDeadLetters() throws Exception {
         queue.send(queue.partition(), Jobs.numbers(0, 50));
-        queue.worker(Mode.EXPLICIT_BATCHES).answer(5 * 50, job -> RELEASE);
+        queue.worker(Mode.EXPLICIT_BATCHES).answer(50, job -> REJECT);
 
         String finding = "it has dropped records without dead letters within the last hour (at least 50)";
         assertWhySays(finding, "out of attempts, at the offsets 0", "lastOffset=49");
         assertThat(run("doctor --bootstrap " + bootstrap()).out()).contains(queue.name() + ": " + finding);
         assertThat(broker.get("/groups/" + queue.name())).contains("out of attempts, at the offsets");
         assertThat(broker.get("/metrics")).contains("outcome=\"dropped\",topic=\"" + queue.name() + "\"} 50.0");
+    }
+
+    /** Rules Q40 and Q42. */
+    @Test
+    void jobsThatFailInAllAttemptsAreShownAndCanBeSentBackOrDiscarded() throws Exception {
+        queue.set("share.delivery.count.limit", "3");
+        queue.send(queue.partition(), Jobs.numbers(0, 20));
+        Worker worker = queue.worker(Mode.EXPLICIT_BATCHES);
+        worker.answer(3 * 20, job -> RELEASE);
+        queue.awaitLag(0);
+
+        String finding = "20 records of " + queue.name() + "-0 have failed in all their attempts";
+        assertWhySays(finding, "`barnabas group redeliver " + queue.name() + "`");
+        assertThat(run("doctor --bootstrap " + bootstrap()).out()).contains(finding);
+        assertThat(broker.get("/groups/" + queue.name()))
+                .contains("20 failed records wait", "Send failed records back");
+        assertThat(broker.get("/metrics"))
+                .contains("barnabas_share_failed_records{group=\"" + queue.name() + "\",topic=\"" + queue.name()
+                        + "\"} 20.0");
+
+        String redeliver = "group redeliver " + queue.name();
+        assertThat(run(redeliver + " --discard --dry-run").succeeded()).isEqualTo("Would discard: 20. Remaining: 0.\n");
+        assertThat(run(redeliver + " --discard --max 17").succeeded()).isEqualTo("Discarded: 17. Remaining: 3.\n");
+        assertThat(run(redeliver).succeeded()).isEqualTo("Sent back: 3. Deleted from their topics: 0. Remaining: 0.\n");
+        assertThat(Worker.deliveries(worker.accept(3))).containsExactly("17#1", "18#1", "19#1");
+        assertThat(broker.get("/api/events?kind=failed-records-discarded")).contains("\"records\":\"17\"");
+    }
+
+    /** Rule Q24. */
+    @Test
+    void withTheDefaultsAShortOutageDoesNotUseUpTheAttempts() throws Exception {
+        queue.useDefaultBackoff();
+        queue.send(queue.partition(), Jobs.numbers(0, 20));
+        queue.worker(Mode.EXPLICIT_BATCHES).answer(2 * 20, job -> RELEASE);
+
+        assertWhySays("20 records", "back-off");
     }
 
     /** Rule Q31. */

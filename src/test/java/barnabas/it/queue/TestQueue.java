@@ -31,6 +31,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** A topic and a share group of the same new name, with the clients that a test uses for them. */
 final class TestQueue implements AutoCloseable {
     private static final AtomicInteger NAMES = new AtomicInteger();
+    private static final String BACKOFF = "barnabas.share.backoff.ms";
     private static final Duration CHECKS = Duration.ofMillis(20);
 
     private final String name = "jobs-" + NAMES.incrementAndGet();
@@ -38,12 +39,21 @@ final class TestQueue implements AutoCloseable {
     private final Admin admin;
     private final List<Worker> workers = new ArrayList<>();
 
-    /** The topic has one partition, and the group begins at its start. */
+    /** The topic has one partition, and the group begins at its start. Released records come again at once. */
     TestQueue(String bootstrap) throws Exception {
         this.bootstrap = bootstrap;
         this.admin = new Clients(bootstrap).admin(Map.of("retry.backoff.ms", 20));
         createTopic(name, 1, Map.of());
         set("share.auto.offset.reset", "earliest");
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, name);
+        // Apache Kafka has no such setting, and never waits.
+        if (got(admin.describeConfigs(List.of(group)).all()).get(group).get(BACKOFF) != null) {
+            set(BACKOFF, "0");
+        }
+    }
+
+    void useDefaultBackoff() throws Exception {
+        set(BACKOFF, null);
     }
 
     String name() {

@@ -12,7 +12,7 @@ class StuckQueueTest {
     private static final Records LOCKED = new Records(0, 0, 10, 0, 0, 0);
 
     private static Partition due(int partition, double seconds, @Nullable Records records) {
-        return new Partition("mails", "id", partition, 0L, 10L, 10L, seconds, records, 0, null, null, List.of());
+        return new Partition("mails", "id", partition, 0L, 10L, 10L, seconds, records, 0, null, null, List.of(), 0);
     }
 
     private static String text(int members, Partition... partitions) {
@@ -21,7 +21,7 @@ class StuckQueueTest {
 
     @Test
     void aQueueThatMovesOrHasNotBegunHasNoObstacle() {
-        Partition notBegun = new Partition("mails", "id", 1, null, null, null, null, null, 0, null, null, List.of());
+        Partition notBegun = new Partition("mails", "id", 1, null, null, null, null, null, 0, null, null, List.of(), 0);
 
         assertThat(text(2, due(0, 299, LOCKED), notBegun))
                 .isEqualTo("Share group mailers has 2 members, and a lag of 10 records in 2 partitions.\n");
@@ -38,9 +38,18 @@ class StuckQueueTest {
     }
 
     @Test
+    void failedRecordsAreNamedWithTheCommandThatSendsThemBack() {
+        Partition failed = new Partition("mails", "id", 0, 10L, 10L, 0L, 0.0, null, 0, null, null, List.of(), 7);
+
+        assertThat(text(1, failed))
+                .contains(
+                        "7 records of mails-0 have failed in all their attempts", "`barnabas group redeliver mailers`");
+    }
+
+    @Test
     void blockedDeadLettersAreNamedRatherThanTheFullPartitionThatTheyCause() {
         Partition both = new Partition(
-                "mails", "id", 0, 0L, 10L, 10L, 660.0, LOCKED, 0, "10000 are open", "no \u001b[2Jtopic", List.of());
+                "mails", "id", 0, 0L, 10L, 10L, 660.0, LOCKED, 0, "10000 are open", "no \u001b[2Jtopic", List.of(), 0);
 
         assertThat(text(1, both))
                 .contains("dead letters of mails-0 cannot be written: no ")
@@ -49,7 +58,7 @@ class StuckQueueTest {
 
     @Test
     void partitionsWithTheSameObstacleShareALine() {
-        Partition silent = new Partition("mails", "id", 3, 0L, null, null, null, null, 0, null, null, List.of());
+        Partition silent = new Partition("mails", "id", 3, 0L, null, null, null, null, 0, null, null, List.of(), 0);
 
         assertThat(text(0, due(0, 660, null), due(1, 700, null), due(2, 800, null), silent)
                         .lines())
@@ -63,7 +72,7 @@ class StuckQueueTest {
 
     @Test
     void theLagOfSilentLeadersIsUnknownAndNotZero() {
-        assertThat(text(1, new Partition("mails", "id", 3, 0L, null, null, null, null, 0, null, null, List.of())))
+        assertThat(text(1, new Partition("mails", "id", 3, 0L, null, null, null, null, 0, null, null, List.of(), 0)))
                 .contains("and an unknown lag in 1 partitions");
     }
 }

@@ -346,7 +346,9 @@ class GroupsRouteTest {
                 7,
                 "full",
                 null,
-                List.of(new GroupViews.ShareWaiting("key", 1, 2, null, "waits")));
+                List.of(new GroupViews.ShareWaiting("key", 1, 2, null, "waits")),
+                8,
+                9);
         wire.verifySerialization(
                 new GroupsResponder.Described(
                         Errors.NONE, DESCRIBED.with(new GroupViews.Share("dlq.orders", List.of(open)))),

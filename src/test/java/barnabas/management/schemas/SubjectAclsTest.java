@@ -7,17 +7,16 @@ import static barnabas.management.schemas.RegistryHttp.bodyWithReference;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.access.Credentials;
 import barnabas.format.AvroTexts;
 import barnabas.management.schemas.RegistryHttp.Answer;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ScramCredentialInfo;
-import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -25,6 +24,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,7 +35,10 @@ class SubjectAclsTest {
 
     @RegisterExtension
     static final RegistryBroker BROKER = new RegistryBroker(
-            "management { password = pears, writable = true }, security { authorization = on, super-users = [\"User:ANONYMOUS\"] }");
+            "management { password = pears, writable = true }, security { authorization = on, super-users = [\"User:ANONYMOUS\"] }\n"
+                    + Stream.of("producer", "consumer", "owner", "clerk")
+                            .map(SubjectAclsTest::declare)
+                            .collect(Collectors.joining()));
 
     private final RegistryHttp admin = as("admin");
     private final RegistryHttp producer = as("producer");
@@ -46,15 +49,16 @@ class SubjectAclsTest {
         return BROKER.registry().as(user, PASSWORD);
     }
 
+    /** Users from the metadata could not log in, because anybody can create them here. */
+    private static String declare(String user) {
+        ScramMechanism scram = ScramMechanism.SCRAM_SHA_256;
+        return "security.users." + user + " = \"" + scram.mechanismName() + "=["
+                + Credentials.write(Credentials.create(scram, PASSWORD)) + "]\"\n";
+    }
+
     @BeforeAll
-    static void createUsers() throws Exception {
+    static void createAcls() throws Exception {
         try (Admin admin = BROKER.clients().admin()) {
-            ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
-            for (String user : List.of("producer", "consumer", "owner", "clerk")) {
-                admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user, scram, PASSWORD)))
-                        .all()
-                        .get();
-            }
             admin.createAcls(List.of(
                             allow("producer", AclOperation.WRITE),
                             allow("consumer", AclOperation.READ),

@@ -138,7 +138,7 @@ class KafkaPropertiesTest {
     @Test
     void defaultsOfTopicsThatTheFileCannotHaveBecomeACommand() {
         assertThat(secured.message())
-                .contains("--set 'log.cleanup.policy=compact,delete' --set 'min.insync.replicas=2'")
+                .contains("--set log.cleanup.policy=compact,delete --set min.insync.replicas=2")
                 .contains("no listener uses them: controller.quorum.voters.");
     }
 

@@ -280,6 +280,20 @@ class BalancingTest extends BalancingFixture {
     }
 
     @Test
+    void aTopicThatGotTooFewReplicasGrowsWithTheThirdBrokerAndOthersDoNot() {
+        cluster.set("mode", "repair");
+        brokers(2);
+        cluster.addTopic("early", List.of(List.of(broker(1))), partition -> MIB, 3);
+        topic(TOPIC, 1, 1, 1, MIB);
+        controller.run(ofMinutes(5));
+        assertThat(replicas()).containsExactly(2, 0);
+
+        brokers(1);
+        controller.run(ofMinutes(5));
+        assertThat(replicas()).containsExactly(2, 1, 1);
+    }
+
+    @Test
     void replicasThatShareARackAreSpread() {
         cluster.set("mode", "repair");
         brokersIn("a", "a", "b", "c");

@@ -106,11 +106,15 @@ final class ModelCluster {
 
     /** Creates a topic without an operator's mark. */
     List<ModelPartition> addTopic(String name, List<List<BrokerId>> replicas, IntToLongFunction bytes) {
+        return addTopic(name, replicas, bytes, 0);
+    }
+
+    List<ModelPartition> addTopic(String name, List<List<BrokerId>> replicas, IntToLongFunction bytes, int growsTo) {
         Uuid id = new Uuid(7, image.topics().size() + 100);
         List<PartitionImage> images = IntStream.range(0, replicas.size())
                 .mapToObj(number -> new PartitionImage(number, replicas.get(number)))
                 .toList();
-        image = image.replay(new TopicCreated(id, name, images, Map.of()));
+        image = image.replay(new TopicCreated(id, name, images, Map.of(), null, growsTo));
         List<ModelPartition> added = IntStream.range(0, replicas.size())
                 .mapToObj(number -> new ModelPartition(new PartitionId(name, number, id), bytes.applyAsLong(number)))
                 .toList();

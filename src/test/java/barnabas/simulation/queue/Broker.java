@@ -15,6 +15,7 @@ import barnabas.queue.QueueSettings;
 import barnabas.queue.QueueStatus;
 import barnabas.queue.QueueStep;
 import barnabas.queue.Read;
+import barnabas.queue.RedeliveryRequest;
 import barnabas.queue.Scan;
 import barnabas.queue.SessionEnd;
 import barnabas.queue.SharePartitionRef;
@@ -184,11 +185,11 @@ final class Broker implements QueueHost {
         });
     }
 
-    void sendBack(TopicIdPartition key, List<Long> offsets) {
+    void sendBack(TopicIdPartition key, RedeliveryRequest request) {
         long ticket = ++tickets;
         run(() -> {
-            model.sendBack(ticket, key, offsets);
-            deliveries.redeliver(ticket, key, offsets);
+            model.sendBack(ticket, key, request);
+            deliveries.redeliver(ticket, key, request);
         });
     }
 

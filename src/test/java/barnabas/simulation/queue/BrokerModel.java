@@ -5,8 +5,11 @@ import static java.util.Objects.requireNonNull;
 
 import barnabas.model.OpenedShare;
 import barnabas.model.TopicIdPartition;
+import barnabas.queue.DeadCause;
+import barnabas.queue.DeadRecord;
 import barnabas.queue.QueueStep;
 import barnabas.queue.Redelivered;
+import barnabas.queue.RedeliveryRequest;
 import barnabas.queue.SharePartitionRef;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows the share partitions of one broker, and judges each of its steps. */
 final class BrokerModel {
-    private record SendingBack(TopicIdPartition key, List<Long> offsets, long beganMs) {}
+    private record SendingBack(TopicIdPartition key, RedeliveryRequest request, long beganMs) {}
 
     final RequestModel requests;
 
@@ -86,15 +89,15 @@ final class BrokerModel {
         newest.remove(key);
     }
 
-    void sendBack(long ticket, TopicIdPartition key, List<Long> offsets) {
-        sendingBack.put(ticket, new SendingBack(key, offsets, broker.now().ms()));
+    void sendBack(long ticket, TopicIdPartition key, RedeliveryRequest request) {
+        sendingBack.put(ticket, new SendingBack(key, request, broker.now().ms()));
         all().forEach(this::expectReturns);
     }
 
     private void expectReturns(ShareModel model) {
         sendingBack.values().stream()
-                .filter(request -> request.key().equals(model.share.topicIdPartition()))
-                .forEach(request -> model.mayReturn.addAll(request.offsets()));
+                .filter(each -> each.key().equals(model.share.topicIdPartition()))
+                .forEach(each -> model.expect(each.request()));
     }
 
     void judge(QueueStep step) {
@@ -105,6 +108,7 @@ final class BrokerModel {
             ShareModel model = of(save.partition());
             simulation.store.sent(SaveCheck.judge(simulation, model, save.state()));
             model.mayReturn.clear();
+            model.mayDiscard = false;
             expectReturns(model);
         }
         step.letters().forEach(letters -> letters.records().forEach(of(letters.partition())::checkLetter));
@@ -120,12 +124,19 @@ final class BrokerModel {
         simulation.count(Situation.DROPPED_RECORDS);
         dropped.records().forEach(of(dropped.partition())::checkLetter);
         dropped.records().forEach(of(dropped.partition())::finishDead);
+        for (DeadRecord record : dropped.records()) {
+            of(dropped.partition()).at(record.offset()).isFailed =
+                    broker.settings().keepsFailed() && record.cause() == DeadCause.OUT_OF_ATTEMPTS;
+        }
     }
 
     private void sentBack(QueueStep.Redelivery answer) {
         SendingBack request = requireNonNull(sendingBack.remove(answer.ticket()), "a request has two responses");
         Redelivered result = answer.result();
-        for (long offset : request.offsets().subList(0, result.sent() + result.gone())) {
+        if (!(request.request() instanceof RedeliveryRequest.Offsets(List<Long> offsets))) {
+            return;
+        }
+        for (long offset : offsets.subList(0, result.sent() + result.gone())) {
             ShareModel model = requireNonNull(lastSaved.get(request.key()));
             Entry entry = model.at(offset);
             require(

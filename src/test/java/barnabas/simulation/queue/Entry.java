@@ -29,6 +29,9 @@ final class Entry {
     /** It is dead, but it was deleted before it died. */
     boolean needsNoLetter;
 
+    /** It is finished, but kept until it is sent back, discarded or deleted (rule Q40). */
+    boolean isFailed;
+
     // The settings that the group has had since the cursor passed this offset. Changes do not reach back.
 
     boolean hadReadCommitted;
@@ -57,6 +60,7 @@ final class Entry {
         copy.isOpen = isOpen;
         copy.backoffWallMs = backoffWallMs;
         copy.cause = cause;
+        copy.isFailed = isFailed;
         copy.endedMs = endedMs;
         copy.needsNoLetter = needsNoLetter;
         copy.hadReadCommitted = hadReadCommitted;

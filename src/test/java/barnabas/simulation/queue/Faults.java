@@ -2,6 +2,7 @@ package barnabas.simulation.queue;
 
 import barnabas.group.GroupRequest;
 import barnabas.group.SharesReplaced;
+import barnabas.queue.RedeliveryRequest;
 import barnabas.simulation.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +104,12 @@ final class Faults {
                     Math.max(0, letters.size() - (int) world.between(1, 10)), letters.size()));
             Broker leader = partition.leader();
             if (!offsets.isEmpty()) {
-                simulation.network.deliver(() -> leader.sendBack(partition.key, offsets));
+                simulation.network.deliver(
+                        () -> leader.sendBack(partition.key, new RedeliveryRequest.Offsets(offsets)));
+            }
+            if (world.chance(0.5)) {
+                RedeliveryRequest failed = new RedeliveryRequest.Failed((int) world.between(1, 10), world.chance(0.3));
+                simulation.network.deliver(() -> leader.sendBack(partition.key, failed));
             }
         }
     }

@@ -55,6 +55,7 @@ class QueueMutationTest {
                 "queue.LockCounts", "boolean hasLocks(", "all.containsKey(member)", "false"),
         Q39_GIVES_RECORDS_BESIDE_A_LAST_DELIVERY(
                 "queue.LockCounts", "boolean holdsLastDelivery(", "lastDeliveries.containsKey(member)", "false"),
+        Q40_SAVES_NO_FAILED_RECORDS("queue.Saves", "void markBaseChanged(", "needsBase = true", "needsBase = false"),
         Q40_DROPS_WITHOUT_AN_EVENT("queue.DeadRecords", "void dropIfDue(", "context.step().dropped().add", "List.of");
 
         private final String type;

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /** Compares what a save says about each offset with the model (QI2, QI7), and checks its bounds (QI8). */
@@ -22,6 +23,8 @@ final class SaveCheck {
     private final DataLog log;
     private final ShareState state;
     private final SavedDelays delays;
+    private final int failedRanges;
+    private final Set<Long> failed;
     private final Map<Long, SavedRange> open = new HashMap<>();
 
     private SaveCheck(ShareModel model, ShareState state) {
@@ -30,6 +33,8 @@ final class SaveCheck {
         this.log = model.partition.log;
         this.state = state;
         this.delays = records.delays();
+        this.failedRanges = records.failed().size();
+        this.failed = Set.copyOf(DataLog.offsets(records.failed()));
         for (SavedRange range : records.open()) {
             LongStream.rangeClosed(range.first(), range.last()).forEach(offset -> open.put(offset, range));
         }
@@ -60,6 +65,7 @@ final class SaveCheck {
             } else {
                 compareListed(entry, range);
             }
+            compareFailed(entry);
             Entry saved = entry.saved();
             // A lock of the same step may have come after the save.
             saved.isOpen = range != null;
@@ -141,6 +147,17 @@ final class SaveCheck {
         }
     }
 
+    private void compareFailed(Entry entry) {
+        boolean isSaved = failed.contains(entry.offset);
+        require(entry.isFailed || !isSaved, "QI7: a record is wrongly saved as failed", entry, model);
+        require(
+                !entry.isFailed || isSaved || model.mayDiscard || log.isGone(entry.offset),
+                "QI2: a failed record is forgotten",
+                entry,
+                model);
+        entry.isFailed = isSaved;
+    }
+
     /** Rule Q26, for an offset that is not open. */
     private boolean isDelayed(long offset) {
         DataLog.Slot slot = log.at(offset);
@@ -157,6 +174,11 @@ final class SaveCheck {
                 state,
                 model);
         require(open.size() <= limits.openMax(), "QI8: there are too many open records", open.size(), model);
+        require(
+                open.size() + failedRanges <= limits.openMax() + limits.failedRangesMax() + 1,
+                "QI8: there are too many failed ranges",
+                failedRanges,
+                model);
         require(delays.intervals().size() <= limits.intervalsMax(), "QI8: there are too many intervals", delays, model);
         // A new leader with read_uncommitted also finds the aborted records that its predecessor has passed over.
         long aborted = DataLog.offsets(delays.intervals()).stream()

@@ -8,6 +8,7 @@ import barnabas.queue.DeadRecord;
 import barnabas.queue.Now;
 import barnabas.queue.QueueSettings;
 import barnabas.queue.Read;
+import barnabas.queue.RedeliveryRequest;
 import barnabas.queue.SharePartitionRef;
 import barnabas.queue.Span;
 import java.nio.ByteBuffer;
@@ -36,6 +37,9 @@ final class ShareModel {
 
     /** Offsets of requests to send back that have no answer, or whose effect no save has shown yet. */
     final Set<Long> mayReturn = new HashSet<>();
+
+    /** The same for a request to discard failed records. */
+    boolean mayDiscard;
 
     /** The number of the last change, and of the last one that the coordinator has committed. */
     long change;
@@ -132,6 +136,8 @@ final class ShareModel {
         if (returns && (entry.state == Entry.State.FINISHED || entry.needsNoLetter)) {
             simulation.count(Situation.SENT_BACK);
             entry.state = Entry.State.UNFINISHED;
+            simulation.countIf(entry.isFailed, Situation.FAILED_SENT_BACK);
+            entry.isFailed = false;
             entry.life++;
             entry.attempts = 0;
             entry.needsNoLetter = false;
@@ -229,6 +235,15 @@ final class ShareModel {
     }
 
     // What happens to the leader
+
+    void expect(RedeliveryRequest request) {
+        switch (request) {
+            case RedeliveryRequest.Offsets letters -> mayReturn.addAll(letters.offsets());
+            case RedeliveryRequest.Failed failed when failed.discards() -> mayDiscard = true;
+            case RedeliveryRequest.Failed _ ->
+                entries.stream().filter(entry -> entry.isFailed).forEach(entry -> mayReturn.add(entry.offset));
+        }
+    }
 
     void passTime() {
         Now now = broker.now();

@@ -6,6 +6,8 @@ import barnabas.model.ShareState;
 import barnabas.model.TopicIdPartition;
 import barnabas.queue.QueueLimits;
 import barnabas.queue.QueueSettings;
+import barnabas.queue.RedeliveryRequest;
+import barnabas.queue.SavedRecords;
 import barnabas.queue.Span;
 import barnabas.simulation.World;
 import java.util.ArrayList;
@@ -118,8 +120,19 @@ final class Simulation {
         coordinator.tick();
         brokers.forEach(Broker::checkWaits);
         members.forEach(Member::act);
+        if (!isOver && !network.isFaulty()) {
+            partitions.forEach(this::discardAtTheLimit);
+        }
         if (!isOver) {
             world.after(WaitCheck.INTERVAL_MS, this::poll);
+        }
+    }
+
+    /** A partition that is full of failed records waits for an operator (rule Q42). */
+    private void discardAtTheLimit(Partition partition) {
+        ShareState state = store.states().get(partition.key);
+        if (state != null && SavedRecords.of(state).failed().size() >= limits.failedRangesMax()) {
+            partition.leader().sendBack(partition.key, new RedeliveryRequest.Failed(Integer.MAX_VALUE, true));
         }
     }
 
@@ -187,7 +200,8 @@ final class Simulation {
                 (int) world.between(2, 40),
                 (int) world.between(1, 4),
                 (int) world.between(2, 16),
-                (int) world.between(1, 20));
+                (int) world.between(1, 20),
+                (int) world.between(1, 12));
     }
 
     void changeSettings() {
@@ -210,7 +224,8 @@ final class Simulation {
                 world.chance(0.8) ? 0 : world.between(10, 1000),
                 world.chance(0.6),
                 world.chance(0.7) ? "dlq.jobs" : null,
-                false);
+                false,
+                world.chance(0.8));
         Supplier<QueueSettings> either = () -> before == null || world.chance(0.3) ? other : before;
         return new QueueSettings(
                 either.get().start(),
@@ -225,7 +240,8 @@ final class Simulation {
                 either.get().delayMs(),
                 either.get().delayHeaders(),
                 either.get().deadLetterTopic(),
-                false);
+                false,
+                other.keepsFailed() || (before != null && before.keepsFailed()));
     }
 
     QueueSettings settings() {
