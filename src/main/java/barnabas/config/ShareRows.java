@@ -16,9 +16,6 @@ import org.apache.kafka.common.config.ConfigDef.Range;
 
 /** The settings of share groups. Those that Apache Kafka has keep its defaults and limits. */
 public final class ShareRows {
-    /** Stands for a group without {@link #BACKOFF_MS}. No user can set this value. */
-    public static final long BACKOFF_NOT_SET = -1;
-
     private static final Section ROWS = new Section();
 
     public static final Setting<Duration> SESSION_TIMEOUT = time(
@@ -161,10 +158,11 @@ public final class ShareRows {
             .group("barnabas.share.order")
             .doc("With key, the records of one key are delivered one at a time, in the order of their partition.");
 
-    public static final Setting<Long> BACKOFF_MS = millis("barnabas.share.backoff.ms", BACKOFF_NOT_SET, ofDays(1))
-            .kafkaDefault(null)
+    public static final Setting<Long> BACKOFF_MS = ROWS.onlyKafka(ValueType.LONG, -1L)
+            .limits(between(-1L, ofDays(1).toMillis()))
+            .group("barnabas.share.backoff.ms")
             .doc("How long a record waits after its first failed delivery. The time doubles with each further one."
-                    + " If it is not set, the second delivery comes at once, and the third after 10 s.");
+                    + " With -1, the second delivery comes at once, and the third after 10 s.");
 
     public static final Setting<Long> BACKOFF_MAX_MS = millis("barnabas.share.backoff.max.ms", 60_000, ofDays(1))
             .doc("The longest time that a record waits after a failed delivery.");

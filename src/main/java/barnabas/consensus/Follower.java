@@ -15,6 +15,8 @@ final class Follower extends Role {
     private static final long NOT_SET = Long.MAX_VALUE;
     private static final long UNKNOWN = -1;
 
+    private record Difference(int term, long logGeneration, long endOffset) {}
+
     /**
      * Up to this offset, the log is the same as the leader's. Only appends of the current epoch can confirm that
      * (rule A2).
@@ -25,7 +27,9 @@ final class Follower extends Role {
     private long reportedAck = UNKNOWN;
     private Starts reportedStarts = Starts.ZERO;
     private long soundAtOffset = UNKNOWN;
-    private long resetBelow;
+    /** The newest position of a leader that lies within this log, and that this log does not have (rule M7). */
+    private @Nullable Difference difference;
+
     private long electionAtMs = NOT_SET;
     private long reportAtMs = Long.MIN_VALUE;
     /** The candidate that got this replica's vote or pre-vote. The wait for it ends if its broker dies. */
@@ -60,10 +64,15 @@ final class Follower extends Role {
                     && append.previous().endOffset() >= log.start()) {
                 return resignOnContradiction();
             }
+            if (append.previous().endOffset() >= log.start()
+                    && append.previous().endOffset() <= log.end()) {
+                difference = new Difference(
+                        append.term(), log.generation(), append.previous().endOffset());
+            }
             reply(append.previous().endOffset(), false, log.hintFor(append.previous()));
             return this;
         }
-        if (state.integrity() != LogIntegrity.SOUND && soundAtOffset == UNKNOWN) {
+        if ((state.integrity() != LogIntegrity.SOUND || state.isCopyingAgain()) && soundAtOffset == UNKNOWN) {
             soundAtOffset = append.leaderEnd(); // M5: the replica is sound again when it reaches this end
         }
         return appendMissing(append);
@@ -134,15 +143,24 @@ final class Follower extends Role {
         }
         // M6: a log that contains the start stays. The leader may yet count its acknowledgement of what follows.
         boolean behindStart = reset.start().endOffset() > log.highWatermark() && !log.matches(reset.start());
-        boolean behindTombstones = log.end() < reset.tombstonesBelow() && resetBelow < reset.tombstonesBelow();
-        if (behindStart || behindTombstones) {
-            resetBelow = reset.tombstonesBelow();
-            state.resetLog(reset);
+        boolean hasRecords = log.end() > Math.max(log.start(), reset.start().endOffset());
+        if (behindStart || (hasRecords && lacksOffsetsBelow(reset.tombstonesBelow()))) {
+            state.resetLog(reset, !behindStart);
             verified = 0;
+            soundAtOffset = UNKNOWN;
         } else {
             reply(log.end(), false, log.position()); // the reset arrived late or twice
         }
         return this;
+    }
+
+    /** M7: whether it is certain that this log does not have all that the leader's has had below an offset. */
+    private boolean lacksOffsetsBelow(long offset) {
+        return state.log.end() < offset
+                || (difference != null
+                        && difference.term() == state.term()
+                        && difference.logGeneration() == state.log.generation()
+                        && difference.endOffset() <= offset);
     }
 
     @Override
@@ -190,6 +208,7 @@ final class Follower extends Role {
      * restart.
      */
     private void checkSoundAgain() {
+        state.checkCopiedAgain();
         if (soundAtOffset != UNKNOWN && acked() >= soundAtOffset) {
             state.markSound();
         }

@@ -60,8 +60,14 @@ public record Output(
      */
     public record Cut(long generation, long endOffset) {}
 
-    /** Replaces the log by an empty one that begins at the leader's local start. */
-    public record NewLog(long generation, Position start, Membership membership, long explicitLogStart) {}
+    /**
+     * Replaces the log by an empty one that begins at the leader's local start.
+     *
+     * @param discardsCommitted whether the old log may have had committed batches above the start. The driver then stores
+     *     {@link LogIntegrity#DAMAGED} BEFORE it discards the log (rule M7)
+     */
+    public record NewLog(
+            long generation, Position start, Membership membership, long explicitLogStart, boolean discardsCommitted) {}
 
     /**
      * Batches for the journal. On a leader, they come from producers or from the leader itself. On a follower, they

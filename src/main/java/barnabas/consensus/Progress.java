@@ -30,7 +30,6 @@ final class Progress {
     private Mode mode = Mode.PROBING;
     private long next;
     private long match = UNKNOWN;
-    private long matchedUnflushed = UNKNOWN;
     private long inflightBytes;
     private boolean readingBatches;
     private boolean awaitsReply;
@@ -45,6 +44,9 @@ final class Progress {
     private Starts sentStarts = Starts.ZERO;
     private long highWatermark;
     private long resetBelow;
+
+    /** The follower may hold batches of this leader's log up to here: it has matched them, or they were sent to it. */
+    private long heldTo;
 
     Progress(ReplicaId replica, long next) {
         this.replica = replica;
@@ -62,7 +64,6 @@ final class Progress {
         if (isNew) {
             session = newest;
             match = UNKNOWN;
-            matchedUnflushed = UNKNOWN;
             highWatermark = 0;
             unansweredRepetitions = 0;
             probeAt(next);
@@ -97,14 +98,18 @@ final class Progress {
         sentStarts = starts;
     }
 
-    void sentReset(long nowMs, long tombstonesBelow) {
+    void sentReset(long nowMs) {
         forgetPendingBatches();
-        resetBelow = tombstonesBelow;
         match = UNKNOWN; // the follower will discard what it has acknowledged
-        matchedUnflushed = UNKNOWN;
         mode = Mode.RESETTING;
         awaitsReply = true;
         sentMs = nowMs;
+    }
+
+    /** The follower has answered a reset, and has kept its log. The leader waits before it tries again. */
+    void onResetRefused() {
+        mode = Mode.RESETTING;
+        awaitsReply = true;
     }
 
     /**
@@ -115,16 +120,21 @@ final class Progress {
         resetBelow = Math.max(resetBelow, tombstonesBelow);
     }
 
-    /** Whether the follower has reported that it holds any records, flushed or not. */
-    boolean hasRecords() {
-        return Math.max(match, matchedUnflushed) > recordedStarts.localStart();
+    /** Whether the follower may hold records, flushed or not, that are not below the leader's local start. */
+    boolean hasRecords(long leaderStart) {
+        return heldTo > Math.max(leaderStart, recordedStarts.localStart());
+    }
+
+    /** What the follower has acknowledged does not count any more, because it may discard that at any time. */
+    void forgetMatch() {
+        match = UNKNOWN;
     }
 
     /** An append matched at the requested position. The follower has flushed everything below {@code acked}. */
     void onMatch(Message.AppendReply reply, long ofSession) {
         recordReply(reply, ofSession);
         match = Math.max(match, reply.acked());
-        matchedUnflushed = Math.max(matchedUnflushed, reply.requestedOffset());
+        heldTo = Math.max(heldTo, Math.max(match, reply.requestedOffset()));
         if (mode != Mode.STREAMING && reply.requestedOffset() == next) {
             mode = Mode.STREAMING;
         }
@@ -148,6 +158,9 @@ final class Progress {
         recordReply(reply, ofSession);
         if (!reply.sound()) {
             match = UNKNOWN; // L8, M5: it may have lost what it acknowledged, even in this session
+        }
+        if (mode == Mode.RESETTING) {
+            heldTo = tryAt; // no batches have been sent since the reset
         }
         probeAt(Math.max(tryAt, match));
     }
@@ -177,6 +190,7 @@ final class Progress {
             inflight.addLast(new Inflight(nextOffset, bytes));
             inflightBytes += bytes;
             next = nextOffset;
+            heldTo = Math.max(heldTo, nextOffset);
             awaitsReply = true;
         }
         return true;

@@ -117,7 +117,7 @@ final class ReplicaLog {
         return new Output.Cut(generation, to);
     }
 
-    Output.NewLog reset(Position from, Membership membership, long explicitLogStart) {
+    Output.NewLog reset(Position from, Membership membership, long explicitLogStart, boolean discardsCommitted) {
         generation++;
         rebuilding = true;
         requestedCut = NO_CUT;
@@ -129,7 +129,7 @@ final class ReplicaLog {
         written = end;
         flushed = end;
         highWatermark = end; // committed on the leader; only here can it move back
-        return new Output.NewLog(generation, from, membership, starts.explicitLogStart());
+        return new Output.NewLog(generation, from, membership, starts.explicitLogStart(), discardsCommitted);
     }
 
     void onRebuilt(long ofGeneration) {

@@ -26,6 +26,9 @@ final class ReplicaState {
     private Input.Target target = new Input.Target(List.of(), Set.of());
     private int minInsync = 1;
     private long tombstonesRemovedBelow;
+    /** Where the log ended before a reset for tombstones, until it reaches that far again (rule M7). */
+    private @Nullable Position discardedEnd;
+
     private @Nullable ReplicaId leader;
     private int leaderEpoch = Links.NO_EPOCH;
     /** Whether the replica had taken part in an epoch before it was opened. */
@@ -125,9 +128,11 @@ final class ReplicaState {
         return Math.max(term() + 1, eras.firstEpoch());
     }
 
-    /** Whether this replica is a voter, and knows the voters of its next epoch (rule Y3). */
+    /** Whether this replica is a voter, and knows the voters of its next epoch (rules M7, Y3). */
     boolean mayStand() {
-        return membership().contains(self) && (logNamesVoters() || rules.mayStandIn(nextTerm(), eras.firstEpoch()));
+        return membership().contains(self)
+                && !isCopyingAgain()
+                && (logNamesVoters() || rules.mayStandIn(nextTerm(), eras.firstEpoch()));
     }
 
     boolean isOnlyVoter() {
@@ -305,8 +310,32 @@ final class ReplicaState {
         }
     }
 
-    void resetLog(Message.Reset to) {
-        reset = log.reset(to.start(), to.membership(), rules.logStartAfterReset(to.explicitLogStart()));
+    /** @param discardsCommitted whether the log may have committed batches above the new start */
+    void resetLog(Message.Reset to, boolean discardsCommitted) {
+        boolean remembers = discardsCommitted && rules.remembersDiscardedLog();
+        discardedEnd = remembers ? positionInVotes() : discardedEnd;
+        reset = log.reset(to.start(), to.membership(), rules.logStartAfterReset(to.explicitLogStart()), remembers);
+    }
+
+    /** M7: the replica votes as if it still had the log that a reset has discarded. */
+    Position positionInVotes() {
+        return discardedEnd != null && discardedEnd.compareTo(log.position()) > 0 ? discardedEnd : log.position();
+    }
+
+    /** Whether the log is still shorter than before a reset. Its membership may be one of long ago then. */
+    boolean isCopyingAgain() {
+        return discardedEnd != null;
+    }
+
+    void checkCopiedAgain() {
+        if (discardedEnd != null
+                && !log.isRebuilding()
+                && log.epochs().positionAt(log.flushed()).compareTo(discardedEnd) >= 0) {
+            discardedEnd = null;
+            if (integrity == LogIntegrity.SOUND) {
+                notice(Output.Notice.SOUND_AGAIN);
+            }
+        }
     }
 
     /**
@@ -328,8 +357,9 @@ final class ReplicaState {
     }
 
     void markSound() {
-        if (integrity != LogIntegrity.SOUND) {
+        if (integrity != LogIntegrity.SOUND || isCopyingAgain()) {
             integrity = LogIntegrity.SOUND;
+            discardedEnd = null;
             notice(Output.Notice.SOUND_AGAIN);
         }
     }

@@ -21,6 +21,10 @@ final class Replication {
 
     void onAppendReply(Progress follower, Message.AppendReply reply) {
         long session = state.links().session(follower.replica().broker());
+        boolean wasResetting = follower.mode() == Progress.Mode.RESETTING;
+        if (!reply.matched() && follower.match() < state.tombstonesRemovedBelow()) {
+            follower.forgetMatch(); // M7: a reset may have arrived after this acknowledgement
+        }
         if (reply.matched()) {
             follower.onMatch(reply, session);
         } else if (follower.mode() == Progress.Mode.RESETTING
@@ -29,8 +33,14 @@ final class Replication {
                 || reply.requestedOffset() == reply.hint().endOffset()) {
             follower.onMismatch(reply, Math.max(estimateMatch(reply.hint()), lowestProbe(reply)), session);
         }
-        if (needsReset(follower, reply)) {
+        if (needsBatchesBelowStart(follower, reply)) {
             sendReset(follower);
+        } else if (!reply.matched() && hasRecords(reply) && missesTombstones(follower)) {
+            if (wasResetting) {
+                follower.onResetRefused();
+            } else {
+                sendReset(follower);
+            }
         }
     }
 
@@ -53,16 +63,16 @@ final class Replication {
         return Math.min(hint.endOffset(), known.endOffset());
     }
 
-    private boolean needsReset(Progress follower, Message.AppendReply reply) {
+    private boolean needsBatchesBelowStart(Progress follower, Message.AppendReply reply) {
         Position start = state.log.epochs().positionAt(state.log.start());
         boolean divergesBelowStart = !reply.matched()
                 && reply.requestedOffset() == start.endOffset()
                 && !reply.hint().equals(start);
-        if (follower.next() < start.endOffset() || (divergesBelowStart && follower.next() == start.endOffset())) {
-            return true; // it needs batches that are deleted here
-        }
-        boolean hasRecords = reply.hint().endOffset() > reply.starts().localStart();
-        return !reply.matched() && hasRecords && missesTombstones(follower);
+        return follower.next() < start.endOffset() || (divergesBelowStart && follower.next() == start.endOffset());
+    }
+
+    private boolean hasRecords(Message.AppendReply reply) {
+        return reply.hint().endOffset() > Math.max(reply.starts().localStart(), state.log.start());
     }
 
     /**
@@ -76,7 +86,7 @@ final class Replication {
 
     private void sendReset(Progress follower) {
         ReplicaLog log = state.log;
-        follower.sentReset(state.nowMs(), state.tombstonesRemovedBelow());
+        follower.sentReset(state.nowMs());
         state.send(new Message.Reset(
                 state.self,
                 follower.replica(),
@@ -99,7 +109,7 @@ final class Replication {
         long resendAt = follower.resendAtMs(state.settings);
         if (follower.hasPendingAppend() && state.nowMs() >= resendAt) {
             if (follower.mode() == Progress.Mode.RESETTING) {
-                sendReset(follower);
+                repeatReset(follower);
             } else {
                 follower.onReplyTimeout();
             }
@@ -110,7 +120,7 @@ final class Replication {
             follower.onReplyTimeout();
         }
         if (follower.mode() == Progress.Mode.STREAMING && missesTombstones(follower)) {
-            if (follower.hasRecords()) {
+            if (follower.hasRecords(state.log.start())) {
                 sendReset(follower);
             } else {
                 follower.skipTombstonesBelow(state.tombstonesRemovedBelow());
@@ -133,6 +143,18 @@ final class Replication {
         }
         if (follower.hasPendingAppend() || !hasConfirmedCommit(follower)) {
             state.wakeAt(Math.max(follower.resendAtMs(state.settings), state.nowMs() + 1));
+        }
+    }
+
+    /**
+     * M7: a follower keeps a log that reaches beyond the tombstones, unless it knows that this part is not the leader's. A
+     * probe there shows it, and the answer leads to the next reset if one is still needed.
+     */
+    private void repeatReset(Progress follower) {
+        if (follower.next() >= state.log.start() && missesTombstones(follower)) {
+            follower.probeAt(Math.min(state.tombstonesRemovedBelow(), state.log.written()));
+        } else {
+            sendReset(follower);
         }
     }
 

@@ -186,6 +186,11 @@ public class Rules {
         return true;
     }
 
+    /** M7: a reset for tombstones does not make a replica vote for a candidate that it would have refused before. */
+    boolean remembersDiscardedLog() {
+        return true;
+    }
+
     /** M6: DeleteRecords is answered when a majority has recorded the new log start. */
     long recordedStart(long own, long onMajority) {
         return Math.min(own, onMajority);

@@ -39,7 +39,7 @@ final class Voting {
             state.adopt(request.term(), null);
             next = role.toFollower();
         }
-        boolean upToDate = rules.isUpToDate(request.position(), state.log.position());
+        boolean upToDate = rules.isUpToDate(request.position(), state.positionInVotes());
         boolean granted = upToDate && canVoteFor(request);
         if (granted && !request.preVote()) {
             state.ballot.voteFor(request.from());

@@ -158,7 +158,8 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
      */
     CompletionStage<@Nullable Void> reset(OpenLog open, Output.NewLog newLog, ProducerStates.Snapshot producers) {
         LogOrigin origin = new LogOrigin(newLog.start(), voters(newLog.membership()), newLog.explicitLogStart());
-        return update(state -> state.truncated(newLog.start().endOffset()))
+        return update(state -> (newLog.discardsCommitted() ? state.asIncomplete() : state)
+                        .truncated(newLog.start().endOffset()))
                 .thenCompose(recorded -> open.reset(origin, producers));
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param start where a share partition without a state begins (rule Q11)
  * @param deliveryLimit the number of attempts after which a record is dead (rule Q19)
  * @param locksMax for each share partition (rule Q13)
- * @param backoffMs negative if the group has not set it (rule Q24)
+ * @param backoffMs -1 for the default pauses (rule Q24)
  * @param delayMs for all records (rule Q27)
  * @param delayHeaders whether headers delay single records (rule Q25)
  * @param deadLetterTopic null if dead records get no letters (rule Q40)

@@ -65,7 +65,7 @@ class ShareGroupCommandsIT {
         await().untilAsserted(() -> assertThat(run("group config tuned").succeeded())
                 .containsPattern("share.delivery.count.limit +3 +group")
                 .containsPattern("barnabas.share.order +none +default")
-                .containsPattern("barnabas.share.backoff.ms +default"));
+                .containsPattern("barnabas.share.backoff.ms +-1 +default"));
 
         assertThat(run("group config tuned --delete share.delivery.limit").err())
                 .contains("no setting share.delivery.limit");

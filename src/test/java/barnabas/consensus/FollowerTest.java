@@ -158,6 +158,19 @@ class FollowerTest {
     }
 
     /** Rule M6. The leader commits with this acknowledgement when it arrives. */
+    /** Rule M7. */
+    @Test
+    void discardsALogThatReachesBeyondTheTombstonesOnceItKnowsThatItIsNotTheLeaders() {
+        Bench bench = Bench.follower(5, 1, 1, 1);
+        bench.links.leads.put(TWO.broker(), 2);
+        Message.Reset reset = new Message.Reset(TWO, ONE, 2, Position.START, Bench.ALL, 20, Starts.SAME);
+        assertThat(bench.receive(reset).reset()).isNull();
+
+        bench.receive(Bench.append(2, new Position(2, 20), 40));
+
+        assertThat(bench.receive(reset).reset().discardsCommitted()).isTrue();
+    }
+
     @Test
     void keepsWhatItHasAcknowledgedWhileAResetWasUnderWay() {
         Bench bench = Bench.follower(10, 1);

@@ -351,9 +351,25 @@ class LeaderTest {
         bench.nowMs += Settings.DEFAULT.resendMs();
 
         bench.on(new Input.Tick());
-        assertThat(bench.sent(Message.Reset.class)).hasSize(1);
+        assertThat(bench.last.messages())
+                .filteredOn(message -> message.to().equals(THREE))
+                .hasSize(1);
         bench.on(new Input.Tick());
-        assertThat(bench.sent(Message.Reset.class)).isEmpty();
+        assertThat(bench.last.messages())
+                .filteredOn(message -> message.to().equals(THREE))
+                .isEmpty();
+    }
+
+    /** Rule M7. */
+    @Test
+    void doesNotFeedAFollowerThatHasNotCarriedOutItsReset() {
+        Bench bench = feedingFrom(new Position(1, 5));
+        bench.on(new Input.TombstonesRemoved(8));
+        Message.AppendReply unchanged =
+                new Message.AppendReply(THREE, ONE, 2, 5, false, 0, new Position(1, 5), true, 0, Starts.ZERO);
+
+        assertThat(bench.receive(unchanged).batchSends()).isEmpty();
+        assertThat(bench.receive(bench.ack(THREE, 2, 5)).batchSends()).isEmpty();
     }
 
     @Test

@@ -12,6 +12,16 @@ public final class RuleBook {
         return new RuleBook(new Rules());
     }
 
+    /** Breaks rule M7. Only a script gets to the consequences in reasonable time. */
+    public static RuleBook forgettingDiscardedLogs() {
+        return new RuleBook(new Rules() {
+            @Override
+            boolean remembersDiscardedLog() {
+                return false;
+            }
+        });
+    }
+
     public RaftNode open(RestoredState opened) {
         return new RaftNode(opened, Settings.DEFAULT, rules);
     }

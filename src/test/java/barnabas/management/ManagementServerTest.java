@@ -171,7 +171,7 @@ class ManagementServerTest {
                 .isEqualTo("{\"clusterId\":\"castle\",\"controller\":1,\"brokers\":["
                         + "{\"id\":1,\"host\":\"one.example\",\"port\":9092,\"rack\":null,\"alive\":true,\"disk\":null},"
                         + "{\"id\":2,\"host\":\"two.example\",\"port\":9093,\"rack\":\"b\",\"alive\":false,\"disk\":null}],"
-                        + "\"silent\":null}");
+                        + "\"silent\":[1,2]}");
     }
 
     @Test

@@ -11,7 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.group.GroupRequest;
+import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataRecord.GroupConfigChanged;
+import barnabas.model.FeatureLevel;
 import barnabas.queue.Redelivered;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
@@ -255,7 +257,10 @@ class RedeliverRouteTest {
         setTopic("dlq.missing");
         assertThat(post(ROOT, "{}", 404)).contains("'dlq.missing' does not exist");
         setTopic("");
+        assertThat(post(ROOT, "{}", 200)).as("it could have failed records").contains("\"sent\":0");
+        broker.node.metadata.publish(Clusters.atLevel(FeatureLevel.FAILED_RECORDS - 1, broker.node.metadata.image()));
         assertThat(post(ROOT, "{}", 404)).contains("errors.deadletterqueue.topic.name");
+        broker.node.metadata.publish(Clusters.atLevel(FeatureLevel.NEWEST, broker.node.metadata.image()));
     }
 
     @Test

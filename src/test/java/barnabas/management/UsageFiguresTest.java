@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.balance.Usage;
 import barnabas.balance.UsageReport;
+import barnabas.management.groups.GroupsResponder;
 import barnabas.metadata.Clusters;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
@@ -35,6 +36,7 @@ class UsageFiguresTest extends ManagementTestBase {
         MetadataImage image = Clusters.EMPTY;
         for (BrokerId broker : List.of(ONE, TWO, THREE)) {
             image = image.replay(new MetadataRecord.BrokerRegistered(broker, 5, Uuid.ONE_UUID, "host", 9092, null));
+            node.responds(broker, GroupsResponder.NAME, node.responder(ONE, GroupsResponder.NAME));
         }
         node.metadata.publish(image.replay(new MetadataRecord.TopicCreated(
                 ORDERS,

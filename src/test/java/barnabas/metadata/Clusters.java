@@ -83,7 +83,7 @@ public final class Clusters {
     /** Adds a mirrored topic with one partition on broker 1. */
     public static MetadataImage withMirroredTopic(MetadataImage image, Uuid id, String name, MirroredTopic mirrored) {
         return image.replay(new MetadataRecord.TopicCreated(
-                id, name, List.of(partition(0, 1).inEra(Eras.FIRST_MIRRORED)), Map.of(), mirrored));
+                id, name, List.of(partition(0, 1).inEra(Eras.FIRST_MIRRORED)), Map.of(), mirrored, 0));
     }
 
     /** The id that {@link #withTopic} gives a topic. */

@@ -29,7 +29,8 @@ class EraChangeTest {
                         "orders",
                         List.of(partition.inEra(Eras.FIRST_MIRRORED)),
                         Map.of(),
-                        new MirroredTopic("old", new Uuid(2, 2))))
+                        new MirroredTopic("old", new Uuid(2, 2)),
+                        0))
                 .replay(partition.towards(TOPIC, brokers(1, 2, 4), null, true, List.of()));
     }
 

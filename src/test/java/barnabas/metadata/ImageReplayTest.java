@@ -104,7 +104,8 @@ class ImageReplayTest {
                 "copy" + number,
                 partitions,
                 Map.of(),
-                new MirroredTopic(mirror, new Uuid(6, number)));
+                new MirroredTopic(mirror, new Uuid(6, number)),
+                0);
     }
 
     private final ImageReplay replay = new ImageReplay();

@@ -73,7 +73,7 @@ class ShareConfigUpdatesTest {
         "errors.deadletterqueue.topic.name, __consumer_offsets, must not begin with '__'",
         "errors.deadletterqueue.topic.name, dlq.a b, 'errors.deadletterqueue.topic.name: '",
         "barnabas.share.order, partition, 'none, key'",
-        "barnabas.share.backoff.ms, -1, at least 0",
+        "barnabas.share.backoff.ms, -2, at least -1",
         "barnabas.share.backoff.ms, 60001, must not be above barnabas.share.backoff.max.ms (60000)",
         "barnabas.share.backoff.max.ms, 86400001, no more than 86400000",
         "barnabas.share.delay.ms, 9223372036854775807, no more than"

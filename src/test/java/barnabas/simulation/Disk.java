@@ -10,7 +10,9 @@ import barnabas.consensus.RestoredState;
 import barnabas.model.Position;
 import barnabas.model.Starts;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -37,6 +39,15 @@ final class Disk {
 
     /** What the file {@code log-start} has since the last reset. */
     private Starts startsOfReset = Starts.ZERO;
+
+    /** The batches keep their tombstones, but a leader acts as if those below this offset were gone (rule M7). */
+    long tombstonesBelow;
+
+    /** For each batch that came from below a leader's {@link #tombstonesBelow}, that state of the leader's log. */
+    final Map<Entry, Compacted> copiedFrom = new HashMap<>();
+
+    /** The log of a leader, while it lacks certain tombstones. Each such state has other records left. */
+    record Compacted(int epoch, long tombstonesBelow) {}
 
     Disk(ReplicaId self, Membership created) {
         this.self = self;
@@ -197,6 +208,10 @@ final class Disk {
             }
         }
         reset(new Position(epoch, starts.localStart()), membership, starts.explicitLogStart());
+    }
+
+    void markIncomplete() {
+        integrity = LogIntegrity.DAMAGED;
     }
 
     boolean sound() {

@@ -80,7 +80,10 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     }
 
     void input(Input input) {
-        input(input, input instanceof Input.Received ? this::received : this::own);
+        Source source = input instanceof Input.Received received
+                ? (batch, previous, persist) -> received(received.message(), batch, previous, persist)
+                : this::own;
+        input(input, source);
     }
 
     private void input(Input input, Source batches) {
@@ -114,10 +117,20 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     }
 
     /** A batch of the leader. */
-    private Entry received(Batch batch, Position previous, Output.Persist persist) {
-        return kind == RaftNode.Kind.LEADER
-                ? own(batch, previous, persist)
-                : replicaSet.history().copied(node.id, batch, previous, persist.expectedEnd());
+    private Entry received(Message message, Batch batch, Position previous, Output.Persist persist) {
+        if (kind == RaftNode.Kind.LEADER) {
+            return own(batch, previous, persist);
+        }
+        Entry entry = replicaSet.history().copied(node.id, batch, previous, persist.expectedEnd());
+        replicaSet
+                .tombstones()
+                .copied(
+                        message,
+                        entry,
+                        writes.handedOut(),
+                        disk,
+                        replica.status(context()).starts());
+        return entry;
     }
 
     @Override
@@ -219,6 +232,9 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
 
     private Input readAndSend(Output.SendBatches feed) {
         long from = feed.head().previous().endOffset();
+        if (from < disk.tombstonesBelow && feed.tombstonesBelow() < disk.tombstonesBelow) {
+            return new Input.TombstonesRemoved(disk.tombstonesBelow);
+        }
         List<Batch> read = new ArrayList<>();
         int bytes = 0;
         long next = from;
@@ -232,9 +248,9 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
             bytes += (int) (batch.nextOffset() - batch.baseOffset()) * 100;
             next = batch.nextOffset();
         }
-        replicaSet
-                .network()
-                .send(node.id, feed.head().to().broker().value(), feed.head().with(read));
+        Message.Append append = feed.head().with(read);
+        replicaSet.tombstones().read(append, disk);
+        replicaSet.network().send(node.id, append.to().broker().value(), append);
         return new Input.BatchesSent(feed.head().to(), from, next, bytes);
     }
 

@@ -170,6 +170,10 @@ final class DriverWrites {
         base = reset.start();
         reindex();
         later(delay(0, 20), () -> {
+            if (reset.discardsCommitted()) {
+                disk.markIncomplete();
+            }
+            disk.copiedFrom.clear();
             disk.reset(reset.start(), reset.membership(), reset.explicitLogStart());
             replicaSet.history().opened(node.id);
             tell(new Input.ResetDone(reset.generation()));

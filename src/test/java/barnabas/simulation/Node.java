@@ -90,6 +90,9 @@ final class Node implements Links {
         diskHangs = false;
         driver = new Driver(this, replicaSet, disk);
         driver.input(new Input.Target(replicaSet.target(), java.util.Set.of()));
+        if (disk.tombstonesBelow > 0) {
+            driver.input(new Input.TombstonesRemoved(disk.tombstonesBelow));
+        }
         replicaSet.mirror().ifPresent(mirror -> driver.input(mirror.controller().eraAtOpening(this)));
     }
 

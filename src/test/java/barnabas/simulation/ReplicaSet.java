@@ -21,6 +21,7 @@ final class ReplicaSet {
     private final Network network;
     private final History history;
     private final Faults faults;
+    private final Tombstones tombstones = new Tombstones();
     private final Membership created;
     private final Optional<Mirror> mirror;
     private List<ReplicaId> target;
@@ -124,6 +125,10 @@ final class ReplicaSet {
 
     History history() {
         return history;
+    }
+
+    Tombstones tombstones() {
+        return tombstones;
     }
 
     Faults faults() {

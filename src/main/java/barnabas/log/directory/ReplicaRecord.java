@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param highWatermark an offset up to which the log is known to be committed. After a clean stop it is the high
  *     watermark
  * @param clean whether everything acknowledged was flushed at the last stop. Cleared before the first append (rule M5)
- * @param damaged whether the log was found damaged and was not completely copied from a leader yet (rule L8)
+ * @param damaged whether the log was found damaged or was discarded, and was not copied from a leader yet (rules L8,
+ *     M7)
  * @param contradicted whether a leader has contradicted committed records. The replica then stays offline until an
  *     operator decides (rule A1)
  * @param ackedFrom where batches had to be before they were acknowledged, since the log was opened (rule M5)
@@ -144,6 +145,11 @@ public record ReplicaRecord(
      */
     public ReplicaRecord asDamaged() {
         return with(Starts.ZERO, 0, 0).marked(false, true, false, ackedFrom, bootId);
+    }
+
+    /** Must be recorded BEFORE a reset discards committed batches. The starts still hold (rule M7). */
+    public ReplicaRecord asIncomplete() {
+        return marked(false, true, contradicted, ackedFrom, bootId);
     }
 
     /**

@@ -3,13 +3,13 @@ package barnabas.management.deadletters;
 import barnabas.broker.queue.ShareLeaders;
 import barnabas.management.groups.GroupViews.SharePartition;
 import barnabas.model.TopicIdPartition;
+import barnabas.model.TopicPartition;
 import barnabas.queue.Redelivered;
 import barnabas.queue.RedeliveryRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 

@@ -42,7 +42,7 @@ class QueueConfigsTest {
     @Test
     void failedRecordsAreKeptOnlyWhenAllLeadersKnowThem() {
         assertThat(new QueueConfigs(Map.of(), 1)
-                        .of(Clusters.atLevel(5), "workers")
+                        .of(Clusters.atLevel(5, Clusters.EMPTY), "workers")
                         .keepsFailed())
                 .isFalse();
     }

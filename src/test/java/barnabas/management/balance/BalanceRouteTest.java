@@ -135,7 +135,7 @@ class BalanceRouteTest extends ManagementTestBase {
         assertRefused(503, "broker 3, does not answer");
         node.leaders.offline(3);
         assertRefused(503, "There is no controller");
-        node.metadata.publish(BROKERS);
+        node.metadata.publish(Clusters.atLevel(2, BROKERS));
         assertRefused(409, "barnabas cluster finalize");
         node.controller = null;
         assertRefused(503, "still starting");
@@ -289,7 +289,7 @@ class BalanceRouteTest extends ManagementTestBase {
     @ParameterizedTest
     @CsvSource({"' --wait'", "' --mode on'", "' --release orders'"})
     void belowLevelThreeTheCommandFailsAtOnceAndChangesNothing(String option) {
-        node.metadata.publish(BROKERS);
+        node.metadata.publish(Clusters.atLevel(2, BROKERS));
         CommandRun run = run(option);
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err()).contains("Balancing needs feature level 3");

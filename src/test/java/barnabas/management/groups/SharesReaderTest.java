@@ -27,7 +27,8 @@ class SharesReaderTest {
     private static final TopicIdPartition MAILS = new TopicIdPartition(new Uuid(1, 1), 0);
 
     /** The offsets 0 to 3 are unfinished. */
-    private static final ShareState STORED = new ShareState(1, 1, 0, 4, 4, ByteBuffer.allocate(0), null);
+    private static final ShareState STORED =
+            new ShareState(1, 1, 0, 4, 4, ByteBuffer.allocate(0), ByteBuffer.allocate(0));
 
     @Test
     void aScrapeAsksForFewGroupsAtATimeAndEndsWithAll() {

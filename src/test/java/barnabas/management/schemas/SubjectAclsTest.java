@@ -52,8 +52,8 @@ class SubjectAclsTest {
     /** Users from the metadata could not log in, because anybody can create them here. */
     private static String declare(String user) {
         ScramMechanism scram = ScramMechanism.SCRAM_SHA_256;
-        return "security.users." + user + " = \"" + scram.mechanismName() + "=["
-                + Credentials.write(Credentials.create(scram, PASSWORD)) + "]\"\n";
+        return "security.users." + user + " = \"" + scram.mechanismName() + "="
+                + Credentials.write(Credentials.create(scram, PASSWORD)).value() + "\"\n";
     }
 
     @BeforeAll
