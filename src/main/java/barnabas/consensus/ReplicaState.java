@@ -2,6 +2,7 @@ package barnabas.consensus;
 
 import barnabas.model.BrokerId;
 import barnabas.model.Eras;
+import barnabas.model.Position;
 import barnabas.model.Starts;
 import java.util.ArrayList;
 import java.util.Comparator;

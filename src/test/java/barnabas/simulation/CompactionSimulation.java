@@ -29,15 +29,25 @@ final class CompactionSimulation {
                 any.profile(), any.nodes(), any.voters(), true, any.members(), false, any.faultsUntilMs(), any.gapMs());
         CompactionSimulation run = new CompactionSimulation(world, scenario, RuleBook.real());
         run.compactUntil(scenario.faultsUntilMs());
-        run.simulation.run();
+        run.simulation.start();
+        run.replicaSet.faults().begin();
+        run.simulation.runUntil(scenario.faultsUntilMs());
+        // The same holds if another replica has lost its disk. Only an operator can help then (rule M9).
+        if (Stream.of(run.replicaSet.nodes())
+                        .filter(node -> !node.disk().sound())
+                        .count()
+                < 2) {
+            run.simulation.awaitServing();
+        }
         return run.replicaSet.tombstones().copies();
     }
 
     private void compactUntil(long untilMs) {
         world.after(world.between(1, 400), () -> {
             Node node = replicaSet.node(world.index(replicaSet.size()));
-            node.process(() -> node.toReplica(() ->
-                    Tombstones.remove(node, Math.max(0, node.driver().highWatermark() - world.between(0, 30)))));
+            node.process(() -> node.toReplica(() -> replicaSet
+                    .tombstones()
+                    .remove(node, Math.max(0, node.driver().highWatermark() - world.between(0, 30)))));
             if (world.nowMs() < untilMs) {
                 compactUntil(untilMs);
             }
@@ -72,7 +82,7 @@ final class CompactionSimulation {
             moveTo(leader, joining);
         }
         pass(1000);
-        Tombstones.remove(leader, leader.driver().highWatermark());
+        replicaSet.tombstones().remove(leader, leader.driver().highWatermark());
         replicaSet.retarget(replicasOf(leader, reset, joining));
 
         reset.start();

@@ -171,6 +171,10 @@ final class Driver implements ReplicaLoop.Host<Driver.Source> {
     @Override
     public void publish(Output output) {
         lease = replica.leaseCondition();
+        if (output.reset() != null && replicaSet.tombstones().areRemoved()) {
+            // Only a reset for tombstones sets the high watermark back (rule M7).
+            replicaSet.history().opened(node.id);
+        }
         if (kind == RaftNode.Kind.LEADER) {
             replicaSet
                     .mirror()

@@ -14,11 +14,17 @@ import java.util.Map;
 final class Tombstones {
     private final Map<Message, Disk.Compacted> readFrom = new IdentityHashMap<>();
     private long copies;
+    private boolean areRemoved;
 
     /** Compacts the log of a replica, which can remove tombstones only from what is committed. */
-    static void remove(Node node, long below) {
+    void remove(Node node, long below) {
+        areRemoved = true;
         node.disk().tombstonesBelow = Math.max(node.disk().tombstonesBelow, below);
         node.driver().input(new Input.TombstonesRemoved(node.disk().tombstonesBelow));
+    }
+
+    boolean areRemoved() {
+        return areRemoved;
     }
 
     void read(Message.Append append, Disk ofLeader) {
