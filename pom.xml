@@ -1297,7 +1297,15 @@
       <!-- The short way to the result of a test, without formatter, linters and packages:
            mvn -Pdev test -Dtest=NAME, or mvn -Pdev verify -Dit.test=NAME. -->
       <id>dev</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
       <properties>
+        <!-- With true, each change compiles all sources. -->
+        <compiles-all>false</compiles-all>
         <groups>!(soak | bench)</groups>
         <packages.skip>true</packages.skip>
         <!-- It takes longer than it saves in the few starts of one test. -->
@@ -1334,8 +1342,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- With true, each change compiles all sources. -->
-              <useIncrementalCompilation>false</useIncrementalCompilation>
+              <useIncrementalCompilation>${compiles-all}</useIncrementalCompilation>
               <proc>none</proc>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>
@@ -1370,6 +1377,23 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- The build for users: mvn package -Dmaven.test.skip. The profile dev leaves out formatter and linters, and this
+           one, which has to follow it, brings the packages back. -->
+      <id>product-only</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <!-- Otherwise the classes of deleted sources would be packaged. -->
+        <compiles-all>true</compiles-all>
+        <packages.skip>false</packages.skip>
+        <class-archive.skip>false</class-archive.skip>
+      </properties>
     </profile>
     <profile>
       <!-- The linters check only what is compiled, so no other build uses the classes of the profile dev. -->

@@ -1,4 +1,4 @@
-# The image of a broker. It installs the archive that `mvn package` creates:
+# The image of a broker. It installs the archive that `mvn package -Dmaven.test.skip` creates:
 #
 #     docker build -f deploy/docker/Dockerfile -t barnabas .
 #

@@ -1,6 +1,6 @@
 # Three brokers, Prometheus and Grafana on one machine:
 #
-#     mvn package -DskipTests
+#     mvn package -Dmaven.test.skip
 #     BARNABAS_PASSWORD=... docker compose -f deploy/docker/compose.yaml up --build
 #
 # Clients on this machine use localhost:19094,localhost:29094,localhost:39094. Clients in the compose network use

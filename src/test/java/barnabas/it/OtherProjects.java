@@ -35,7 +35,7 @@ public final class OtherProjects {
         run("rm", "--recursive", "--force", repository().resolve("barnabas").toString());
         Path clone = folder.resolve("clone");
         run("git", "clone", "--quiet", Path.of("").toAbsolutePath().toUri().toString(), clone.toString());
-        run(mavenCommand(clone, "install", "-Dmaven.test.skip", "-Dspotless.check.skip", "-Dclass-archive.skip"));
+        run(mavenCommand(clone, "install", "-Dmaven.test.skip", "-Dclass-archive.skip"));
         try (Stream<Path> versions = Files.list(repository().resolve("barnabas/barnabas-client"))) {
             version = versions.filter(Files::isDirectory)
                     .map(each -> each.getFileName().toString())
