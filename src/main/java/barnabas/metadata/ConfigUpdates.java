@@ -222,7 +222,12 @@ public final class ConfigUpdates {
      */
     public static Outcome validateLevel(MetadataImage image, Map<String, ? extends @Nullable String> changes) {
         for (String key : changes.keySet()) {
-            Outcome level = FeatureLevelChange.require(image, levelOf(key), key);
+            // Older brokers know the setting, but not its default value.
+            boolean isNewValue = key.equals(ShareRows.BACKOFF_MS.groupName())
+                    && String.valueOf(changes.get(key)).contains("-");
+            Outcome level = isNewValue
+                    ? FeatureLevelChange.require(image, FeatureLevel.FAILED_RECORDS, key + "=-1")
+                    : FeatureLevelChange.require(image, levelOf(key), key);
             if (changes.get(key) != null && !level.succeeded()) {
                 return new Outcome(Errors.INVALID_CONFIG, level.message());
             }

@@ -1,6 +1,7 @@
 package barnabas.metadata;
 
 import barnabas.model.FeatureLevel;
+import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,7 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
         if (SchemaTopic.isProtected(image, topic)) {
             return SchemaTopic.refusal(action);
         }
-        return Topic.isInternal(topic)
+        return InternalTopicNames.isOfCoordinators(topic)
                 ? Outcome.refused(
                         Errors.INVALID_REQUEST,
                         "Clients cannot " + action + " the topic " + topic + ", because the brokers would lose its "
@@ -90,7 +91,7 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
 
     /** For a new topic, or a change of its {@code cleanup.policy}. */
     static Outcome validateCompacted(MetadataImage image, String topic, Map<String, String> configs) {
-        return Topic.isInternal(topic) && !isCompacted(configs)
+        return InternalTopicNames.isOfCoordinators(topic) && !isCompacted(configs)
                 ? validateKeepsState(image, topic, "choose another cleanup.policy than compact for")
                 : Outcome.DONE;
     }
@@ -113,7 +114,7 @@ public record InternalTopics(int offsetsPartitions, int offsetsReplicationFactor
         // Older controllers have accepted any policy.
         for (TopicImage topic : before.topics().values()) {
             if (level >= FeatureLevel.COMPACTED_STATE
-                    && Topic.isInternal(topic.name())
+                    && InternalTopicNames.isOfCoordinators(topic.name())
                     && !isCompacted(topic.configs())) {
                 changes.add(new MetadataRecord.TopicConfigChanged(
                         topic.id(), Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT)));

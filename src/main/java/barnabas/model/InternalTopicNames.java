@@ -10,6 +10,11 @@ public final class InternalTopicNames {
     private InternalTopicNames() {}
 
     public static boolean isInternal(String topic) {
-        return Topic.isInternal(topic) || topic.equals(SCHEMAS);
+        return isOfCoordinators(topic) || topic.equals(SCHEMAS);
+    }
+
+    /** The topics of groups and of transactions, which Kafka has too. */
+    public static boolean isOfCoordinators(String topic) {
+        return Topic.isInternal(topic);
     }
 }

@@ -222,7 +222,7 @@ final class OpenPartition {
                     records.size() + delayed.size(),
                     SavedRange.of(records.all()),
                     delayed.toSave(),
-                    failed);
+                    failed::toSave);
             context.step().saves().add(new QueueStep.Save(partition, state));
         }
         reportMemory(records.memoryBytes() + delayed.memoryBytes() + failed.memoryBytes() + intake.memoryBytes());

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +96,7 @@ final class Saves {
             long unfinished,
             List<SavedRange> open,
             SavedDelays delays,
-            FailedRecords failed) {
+            Supplier<List<OffsetRange>> failed) {
         base = needsBase ? null : base;
         needsBase = false;
         ByteBuffer all = SavedRecords.encode(open);
@@ -116,7 +117,7 @@ final class Saves {
                 cursor,
                 unfinished,
                 SavedRecords.encode(inHead, delays),
-                newBase == null ? null : SavedRecords.encodeBase(newBase, failed.toSave()));
+                newBase == null ? null : SavedRecords.encodeBase(newBase, failed.get()));
     }
 
     void onResult(Errors result) {

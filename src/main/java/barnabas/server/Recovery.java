@@ -219,7 +219,12 @@ public final class Recovery implements AutoCloseable {
     private PartitionPlan planFor(PartitionId id, TopicImage topic, MetadataImage image) {
         try (PartitionLog log = openLog(id)) {
             Optional<List<ReplicaId>> inLog = votersInLog(log);
-            PartitionPlan plan = planFor(id, log, inLog.orElse(InitialVoters.listFor(image, id, self)));
+            PartitionPlan plan = planFor(
+                    id,
+                    log,
+                    storage.stateLog().state(id.topicIdPartition()).damaged()
+                            ? replicasOf(topic, id)
+                            : inLog.orElse(InitialVoters.listFor(image, id, self)));
             if (plan.verdict() != Verdict.RECOVER) {
                 return plan;
             }
@@ -238,6 +243,13 @@ public final class Recovery implements AutoCloseable {
             return new PartitionPlan(
                     id, Verdict.UNREADABLE, List.of(), Position.START, String.valueOf(damaged.getMessage()));
         }
+    }
+
+    /** Stands in for the voters of a log that is not copied completely, which may be those of long ago (rules L8, M7). */
+    private List<ReplicaId> replicasOf(TopicImage topic, PartitionId id) {
+        return topic.partitions().get(id.partition()).replicas().stream()
+                .map(broker -> broker.equals(self.broker()) ? self : ReplicaId.of(broker, Uuid.ZERO_UUID))
+                .toList();
     }
 
     private PartitionPlan planFor(PartitionId id, PartitionLog log, List<ReplicaId> voters) {

@@ -79,8 +79,8 @@ class ConfigDescriptionsTest {
         List<ConfigEntry> entries = ConfigDescriptions.topic(Map.of(), BROKER);
 
         assertThat(find(entries, "flush.messages").documentation())
-                .isEqualTo("1 means barnabas.flush=acked. Other values have no effect.");
-        assertThat(find(entries, "flush.ms").documentation()).contains("no effect", "barnabas.flush");
+                .isEqualTo("Any limit means `barnabas.flush=acked`.")
+                .isEqualTo(find(entries, "flush.ms").documentation());
     }
 
     @Test

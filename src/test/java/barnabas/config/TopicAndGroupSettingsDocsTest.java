@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import barnabas.docs.Page;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -31,9 +32,11 @@ class TopicAndGroupSettingsDocsTest {
 
     @Test
     void theTopicSettingsWithoutAnEffectAreListed() throws IOException {
-        String section = Files.readString(TOPICS.path()).split("## Without an effect", 2)[1];
+        String section = Files.readString(Path.of("docs/reference/compatibility.md"))
+                .split("## Settings without an effect", 2)[1]
+                .split("\n## ", 2)[0];
 
-        assertThat(NAME.matcher(section).results().map(match -> match.group(1)))
+        assertThat(NAME.matcher(section).results().map(match -> match.group(1)).filter(Settings.OF_TOPIC::containsKey))
                 .containsExactlyInAnyOrderElementsOf(Settings.OF_TOPIC.values().stream()
                         .filter(TopicAndGroupSettingsDocsTest::isOnlyStored)
                         .map(Setting::topicName)

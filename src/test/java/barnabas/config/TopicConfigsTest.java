@@ -26,11 +26,7 @@ class TopicConfigsTest {
 
     @Test
     void allKeysOfKafkasTopicConfigExistExceptThoseThatTheManualNames() throws IllegalAccessException {
-        Set<String> absent = Set.of(
-                "message.downconversion.enable",
-                "max.decompressed.message.bytes",
-                "remote.copy.lag.ms",
-                "remote.copy.lag.bytes");
+        Set<String> absent = Set.of("message.downconversion.enable", "remote.copy.lag.ms", "remote.copy.lag.bytes");
         for (var field : TopicConfig.class.getFields()) {
             if (field.getName().endsWith("_CONFIG") && !field.isAnnotationPresent(Deprecated.class)) {
                 String key = (String) field.get(null);

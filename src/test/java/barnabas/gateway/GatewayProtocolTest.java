@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import barnabas.events.Event;
 import barnabas.events.EventKind;
+import barnabas.model.FeatureLevel;
 import barnabas.partition.MemoryReplica;
 import barnabas.records.BatchHeader;
 import barnabas.records.RecordBatches;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
@@ -164,14 +164,17 @@ class GatewayProtocolTest {
                 assertThat(response.finalizedFeatures())
                         .as("features that tools check before they list consumer groups")
                         .extracting(feature -> feature.name() + "=" + feature.maxVersionLevel())
-                        .filteredOn(feature -> !Set.of("transaction.version=0", "share.version=0")
-                                .contains(feature))
                         .isEqualTo(
                                 version < 3
                                         ? List.of()
-                                        : List.of("group.version=1", "metadata.version=25", "barnabas.level=1"));
+                                        : List.of(
+                                                "group.version=1",
+                                                "metadata.version=25",
+                                                "transaction.version=2",
+                                                "share.version=2",
+                                                "barnabas.level=" + FeatureLevel.NEWEST));
                 // Clients ignore features with a lower epoch than they have seen, and -1 means that there are none.
-                assertThat(response.finalizedFeaturesEpoch()).isEqualTo(version < 3 ? -1 : 1);
+                assertThat(response.finalizedFeaturesEpoch()).isEqualTo(version < 3 ? -1 : FeatureLevel.NEWEST);
             }
         }
     }
@@ -179,6 +182,7 @@ class GatewayProtocolTest {
     /** Java clients from 2.7 to 3.8 throw at such a feature, and never connect. */
     @Test
     void featuresThatBeginAtLevelZeroAreHiddenFromOlderClients() {
+        broker.featureLevel = FeatureLevel.FIRST;
         try (RawClient client = broker.connect()) {
             for (short version = 3; version <= 4; version++) {
                 client.send(
@@ -196,6 +200,8 @@ class GatewayProtocolTest {
                         .isEqualTo(hidden);
                 assertThat(response.supportedFeatures().find("group.version")).isNotNull();
             }
+        } finally {
+            broker.featureLevel = FeatureLevel.NEWEST;
         }
     }
 

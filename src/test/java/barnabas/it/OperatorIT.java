@@ -33,6 +33,7 @@ class OperatorIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create()
             .with("kafka { protocol = SASL_PLAINTEXT, mechanisms = [PLAIN], insecure = true }")
+            .with("management.insecure = true")
             .with("topics.auto-create = false")
             .with("transactions.partitions = 1")
             .with(Users.administrator("apples"));

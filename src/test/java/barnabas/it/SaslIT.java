@@ -49,6 +49,7 @@ class SaslIT {
     @RegisterExtension
     private static final BrokerProcess broker = BrokerProcess.create()
             .with("kafka { protocol = SASL_PLAINTEXT, mechanisms = [SCRAM-SHA-512, PLAIN], insecure = true }")
+            .with("management.insecure = true")
             .with(Users.administrator("apples"));
 
     private static final Clients clients = Clients.of(broker);
@@ -138,7 +139,7 @@ class SaslIT {
     }
 
     @Test
-    void theManagementPortReadsMessagesWithoutAPassword() throws Exception {
+    void aManagementPortThatIsDeclaredInsecureReadsMessagesWithoutAPassword() throws Exception {
         HttpRequest write = HttpRequest.newBuilder(broker.management().resolve("/api/topics/news/messages"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"k\",\"value\":\"hello\"}"))

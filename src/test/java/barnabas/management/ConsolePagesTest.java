@@ -20,6 +20,7 @@ import barnabas.metadata.MetadataRecord.ClusterFormed;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.model.TopicPartition;
 import java.net.http.HttpResponse;
@@ -124,8 +125,8 @@ class ConsolePagesTest extends ManagementTestBase {
         assertThat(page.select(".figures dd").eachText()).containsExactly("1 of 2", "1", "2", "▲ 2", "✕ 1");
         assertThat(page.select("#brokers + .wide tbody tr").eachText())
                 .containsExactly(
-                        "Broker 1 controller ✓ online 127.0.0.1:9092 – 1 2 1",
-                        "Broker 2 ✕ offline 127.0.0.1:9093 b 0 2 2");
+                        "Broker 1 controller ✓ online 127.0.0.1:9092 – 1 2 1 –",
+                        "Broker 2 ✕ offline 127.0.0.1:9093 b 0 2 2 –");
         assertThat(page.select("#troubled + .wide tbody th").eachText()).containsExactly("orders-0", "orders-1");
     }
 
@@ -154,6 +155,8 @@ class ConsolePagesTest extends ManagementTestBase {
 
     @Test
     void aTopicShowsItsReplicasConfigurationAndEvents() {
+        // Only then are the sizes those of this broker. UsageFiguresTest has those that the leaders report.
+        node.metadata.publish(Clusters.atLevel(FeatureLevel.BALANCING - 1, node.metadata.image()));
         Document page = page("/topics/orders");
 
         assertThat(page.select("#partitions tbody tr").eachText())

@@ -88,6 +88,17 @@ class ShareConfigUpdatesTest {
 
     /** Rule Q28. */
     @Test
+    void theDefaultBackOffCanBeNamedOnlyWhenAllBrokersKnowIt() {
+        MetadataImage old = Clusters.atLevel(5, Clusters.of(1));
+
+        assertThat(ConfigUpdates.validateLevel(old, Map.of("barnabas.share.backoff.ms", "-1"))
+                        .message())
+                .contains("needs feature level 6");
+        assertThat(ConfigUpdates.validateLevel(old, Map.of("barnabas.share.backoff.ms", "0")))
+                .isEqualTo(Outcome.DONE);
+    }
+
+    @Test
     void withoutAPrefixOnlyInternalNamesAreRefusedForDeadLetters() {
         assertThat(set(Target.BROKER, "", "errors.deadletterqueue.topic.name.prefix", ""))
                 .isEqualTo(Outcome.DONE);

@@ -67,6 +67,7 @@ final class GroupRedeliverCommand extends Subcommand {
             return discardFailed();
         }
         request(max);
+        long failedInFirst = total.sentFailed();
         boolean isComplete;
         try {
             isComplete = dryRun || sendTheRest();
@@ -77,6 +78,12 @@ final class GroupRedeliverCommand extends Subcommand {
             throw CommandFailure.failed(
                     "The leaders take no more records back now. Run the command again when the group"
                             + " has worked off its open records; `barnabas group lag` shows them.");
+        }
+        // A later request cannot tell a record that has failed again from one that has not had its turn.
+        if (total.sentFailed() > failedInFirst && total.remaining() > 0 && total.sent() < max) {
+            throw CommandFailure.failed(
+                    "Records have failed again meanwhile, and others may not have been sent back yet."
+                            + " Run the command again.");
         }
         return 0;
     }
@@ -131,7 +138,8 @@ final class GroupRedeliverCommand extends Subcommand {
                 total.sent() + body.path("sent").asLong(),
                 total.gone() + body.path("gone").asLong(),
                 body.path("remaining").asLong(),
-                total.goneWithCopy() + body.path("goneWithCopy").asLong());
+                total.goneWithCopy() + body.path("goneWithCopy").asLong(),
+                total.sentFailed() + body.path("sentFailed").asLong());
     }
 
     private String text() {

@@ -25,7 +25,13 @@ public final class DeadLetterViews {
             long sent,
             long gone,
             long remaining,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long goneWithCopy) {}
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long goneWithCopy,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long sentFailed) {
+        /** For dead letters alone. Otherwise {@code sentFailed} says how many of the sent records were failed ones. */
+        public SentBack(long sent, long gone, long remaining, long goneWithCopy) {
+            this(sent, gone, remaining, goneWithCopy, 0);
+        }
+    }
 
     /** The failed records that were discarded, and those that are left. */
     public record Discarded(long discarded, long remaining) {}

@@ -167,7 +167,8 @@ public final class DeadLettersApi implements Subject {
                                 first.done() + letters.sent(),
                                 letters.gone(),
                                 first.remaining() + letters.remaining(),
-                                letters.goneWithCopy()));
+                                letters.goneWithCopy(),
+                                first.done()));
             });
         });
     }

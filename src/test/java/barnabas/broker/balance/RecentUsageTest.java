@@ -83,7 +83,7 @@ class RecentUsageTest {
 
     @Test
     void belowItsFeatureLevelNoBrokerIsAskedOrNamed() {
-        metadata.publish(Clusters.EMPTY);
+        metadata.publish(Clusters.atLevel(2, Clusters.EMPTY));
 
         assertThat(page(ONE, TWO)).isCompletedWithValue(new Reports(Map.of(), null));
         assertThat(asked).isEmpty();

@@ -19,6 +19,7 @@ import barnabas.metadata.MetadataRecord.BrokerRegistered;
 import barnabas.metadata.MetadataRecord.TopicCreated;
 import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
+import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import java.util.List;
 import java.util.Map;
@@ -78,11 +79,11 @@ class GroupProtocolTest {
     private static final Uuid ORDERS = new Uuid(2, 2);
     private static final ActorTestKit KIT = ActorTestKit.create();
 
+    private static final MetadataCache cache = Clusters.newCache();
     private static TestBroker broker;
 
     @BeforeAll
     static void start() {
-        MetadataCache cache = Clusters.newCache();
         List<PartitionImage> one = List.of(new PartitionImage(0, List.of(SELF), List.of(new Uuid(0, 1))));
         cache.publish(Clusters.EMPTY
                 .replay(new BrokerRegistered(SELF, 1, new Uuid(0, 1), "127.0.0.1", 9092, null))
@@ -331,10 +332,12 @@ class GroupProtocolTest {
         assertThat(batch.coordinators())
                 .extracting(coordinator -> Errors.forCode(coordinator.errorCode()))
                 .containsExactly(Errors.NONE, Errors.NONE);
+        cache.publish(Clusters.atLevel(FeatureLevel.FIRST, cache.image()));
         var transactional = ask(
                 4,
                 new FindCoordinatorRequestData().setKeyType((byte) 1).setCoordinatorKeys(List.of("t")),
                 new FindCoordinatorResponseData());
+        cache.publish(Clusters.atLevel(FeatureLevel.NEWEST, cache.image()));
         assertThat(transactional.coordinators().get(0).errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());
         assertThat(transactional.coordinators().get(0).errorMessage()).startsWith("Transactions need feature level 2.");
         var share = ask(
