@@ -1,9 +1,9 @@
 package barnabas.config;
 
-import java.util.SortedMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 

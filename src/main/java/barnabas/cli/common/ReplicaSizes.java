@@ -61,7 +61,8 @@ public record ReplicaSizes(Map<Integer, Map<TopicPartition, Long>> byBroker) {
     /** The size of each partition's largest replica, as far as it is known. */
     Map<TopicPartition, Long> largest() {
         Map<TopicPartition, Long> largest = new HashMap<>();
-        byBroker.values().forEach(sizes -> sizes.forEach((partition, bytes) -> largest.merge(partition, bytes, Math::max)));
+        byBroker.values()
+                .forEach(sizes -> sizes.forEach((partition, bytes) -> largest.merge(partition, bytes, Math::max)));
         return largest;
     }
 }
