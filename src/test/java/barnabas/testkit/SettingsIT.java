@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import barnabas.it.Clients;
+import barnabas.management.schemas.RegistryHttp;
+import barnabas.testkit.process.FreePorts;
+import java.net.URI;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -33,6 +36,24 @@ class SettingsIT {
                             "broker.rack"))
                     .map(name -> config.get(name).value())
                     .containsExactly("1", "2", "7", "5", "cellar");
+        }
+    }
+
+    @Test
+    void withLoginsTheKitAndItsRegistryWorkForAnAnonymousSuperUser() throws Exception {
+        try (BarnabasCluster cluster = BarnabasCluster.start(
+                1,
+                "kafka.listeners.login { host = 127.0.0.1, protocol = SASL_PLAINTEXT, port = "
+                        + FreePorts.take(1).getFirst() + " }",
+                "security.super-users = [\"User:ANONYMOUS\"]")) {
+            cluster.createTopic("orders", 1);
+
+            assertThat(new RegistryHttp(URI.create(cluster.schemaRegistryUrl()))
+                            .register("orders-value", "\"string\"")
+                            .ok()
+                            .path("id")
+                            .asInt())
+                    .isPositive();
         }
     }
 
