@@ -53,7 +53,7 @@ public record RecordLosses(TopicSettings before, TopicSettings after) {
         return settings.cleanup().deletes() && retention >= 0 ? retention : Long.MAX_VALUE;
     }
 
-    /** @param unknown the number of further partitions, of which nothing is known */
+    /** Says what would be deleted. {@code unknown} counts the further partitions, of which nothing is known. */
     public List<String> describe(List<Partition> partitions, int unknown) {
         List<Partition> filled =
                 partitions.stream().filter(each -> each.end() > each.start()).toList();

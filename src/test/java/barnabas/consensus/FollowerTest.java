@@ -157,7 +157,6 @@ class FollowerTest {
         assertThat(bench.sent(Message.VoteReply.class).get(0).granted()).isTrue();
     }
 
-    /** Rule M6. The leader commits with this acknowledgement when it arrives. */
     /** Rule M7. */
     @Test
     void discardsALogThatReachesBeyondTheTombstonesOnceItKnowsThatItIsNotTheLeaders() {
@@ -171,6 +170,7 @@ class FollowerTest {
         assertThat(bench.receive(reset).reset().discardsCommitted()).isTrue();
     }
 
+    /** Rule M6. The leader commits with this acknowledgement when it arrives. */
     @Test
     void keepsWhatItHasAcknowledgedWhileAResetWasUnderWay() {
         Bench bench = Bench.follower(10, 1);

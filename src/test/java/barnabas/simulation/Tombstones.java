@@ -5,14 +5,13 @@ import barnabas.consensus.Message;
 import barnabas.model.Starts;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Rule M7: checks that no follower misses a tombstone. A batch from below a leader's removed tombstones may lack one for any
  * earlier record. So all earlier batches of the follower must have come from the same state of that leader's log.
  */
 final class Tombstones {
-    private final Map<Message, Disk.Compacted> readFrom = new IdentityHashMap<>();
+    private final IdentityHashMap<Message, Disk.Compacted> readFrom = new IdentityHashMap<>();
     private long copies;
     private boolean areRemoved;
 

@@ -46,7 +46,7 @@ final class MissingRecords implements OffsetResetListener {
             if (readable.equals(logEnds) || System.nanoTime() - deadline > 0) {
                 hidden = logEnds.entrySet().stream()
                         .filter(log -> !log.getValue().equals(readable.get(log.getKey())))
-                        .sorted(Comparator.comparing(log -> log.getKey().partition()))
+                        .sorted(Comparator.comparingInt(log -> log.getKey().partition()))
                         .map(log -> "An open transaction hides the offsets " + readable.get(log.getKey()) + " to "
                                 + (log.getValue() - 1) + " of " + log.getKey() + ": `barnabas why "
                                 + ShellWords.last(log.getKey().toString()) + "` names it.")

@@ -187,7 +187,7 @@ public final class DoctorReport {
         }
     }
 
-    /** @param topics those with a single replica, which may be what their owner wants */
+    /** Names the topics with a single replica. That is only a note, because their owner may want it. */
     public void checkSingleReplicas(int brokers, SortedSet<String> topics) {
         if (brokers >= SAFE_FACTOR && !topics.isEmpty()) {
             addNote(
