@@ -189,7 +189,7 @@ class OperatorIT {
         assertThat(command("kim", "pears", "topic delete orders").err())
                 .contains("'kim' needs DELETE on the topic 'orders'");
         assertThat(command("kim", "pears", "produce orders").err())
-                .contains("--user 'kim' --operation write --topic 'orders'");
+                .contains("--user kim --operation write --topic orders");
         assertThat(command("kim", "pears", "acl list").err()).contains("'kim' needs DESCRIBE on the cluster");
     }
 
