@@ -39,6 +39,10 @@ class KafkasSettingsIT {
                     definitions(kafka, "org.apache.kafka.server.config.AbstractKafkaConfig", "CONFIG_DEF"),
                     ConfigDescriptions.broker(DEFAULTS),
                     BrokerConfigs::validate));
+            ConfigDef onlyWhileRunning = (ConfigDef) kafka.loadClass("org.apache.kafka.server.config.QuotaConfig")
+                    .getMethod("brokerQuotaConfigs").invoke(null);
+            ignored.addAll(ignored(
+                    onlyWhileRunning.configKeys().values(), ConfigDescriptions.broker(DEFAULTS), BrokerConfigs::validate));
             ignored.addAll(ignored(
                     definitions(kafka, "org.apache.kafka.storage.internals.log.LogConfig", "CONFIG"),
                     ConfigDescriptions.topic(Map.of(), DEFAULTS),

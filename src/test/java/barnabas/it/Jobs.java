@@ -48,6 +48,7 @@ public record Jobs(Clients clients, ActorSystem system, String name) {
             "groups.share { lock-duration-min = 1s, heartbeat-interval-min = 200ms, heartbeat-interval = 200ms }";
 
     public static final String LOCK_MS = "share.record.lock.duration.ms";
+    public static final String BACKOFF_MS = "barnabas.share.backoff.ms";
     public static final String DELIVERY_LIMIT = "share.delivery.count.limit";
 
     public static ActorSystem newSystem() {

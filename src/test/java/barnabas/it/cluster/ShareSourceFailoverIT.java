@@ -73,7 +73,7 @@ class ShareSourceFailoverIT {
 
     private void run() throws Exception {
         jobs = new Jobs(cluster.clients(), system, "jobs")
-                .create(PARTITIONS.size(), 3, Map.of(Jobs.DELIVERY_LIMIT, "10"));
+                .create(PARTITIONS.size(), 3, Map.of(Jobs.DELIVERY_LIMIT, "10", Jobs.BACKOFF_MS, "0"));
         cluster.awaitInSync("jobs", Duration.ofMinutes(1));
         var workers = List.of(worker(), worker());
         send();

@@ -125,7 +125,8 @@ class WhoDidItIT {
         cluster.command("anna", "topic create a-shell --partitions 1 --config retention.ms=2d")
                 .succeeded();
         cluster.clients("anna").fill("a-shell", 1, 10);
-        assertThat(cluster.command("anna", "topic config a-shell --set retention.bytes=1073741824 --set segment.ms=1h")
+        // Anna may not see the size of her topic, so she has to confirm a limit for it.
+        assertThat(cluster.command("anna", "topic config a-shell --set retention.bytes=1073741824 --set segment.ms=1h --yes")
                         .succeeded())
                 .contains("retention.bytes = 1 GiB", "segment.ms = 1h");
         await().untilAsserted(() -> assertThat(

@@ -73,8 +73,8 @@ final class WorkingGroup extends ChangingGroup {
         settings.put("share.delivery.count.limit", Integer.toString(rules.deliveryLimit()));
         settings.put("barnabas.share.order", rules.isOrdered() ? "key" : "none");
         settings.put("barnabas.share.delay.headers", Boolean.toString(rules.hasDelays()));
+        settings.put("barnabas.share.backoff.ms", rules.hasDeadLetters() ? "50" : "0");
         if (rules.hasDeadLetters()) {
-            settings.put("barnabas.share.backoff.ms", "50");
             settings.put("errors.deadletterqueue.topic.name", deadLetterTopic);
             settings.put("errors.deadletterqueue.copy.record.enable", Boolean.toString(rules.isOrdered()));
         }

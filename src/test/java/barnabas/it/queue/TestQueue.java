@@ -1,5 +1,6 @@
 package barnabas.it.queue;
 
+import barnabas.it.Jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -31,7 +32,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** A topic and a share group of the same new name, with the clients that a test uses for them. */
 final class TestQueue implements AutoCloseable {
     private static final AtomicInteger NAMES = new AtomicInteger();
-    private static final String BACKOFF = "barnabas.share.backoff.ms";
     private static final Duration CHECKS = Duration.ofMillis(20);
 
     private final String name = "jobs-" + NAMES.incrementAndGet();
@@ -47,13 +47,13 @@ final class TestQueue implements AutoCloseable {
         set("share.auto.offset.reset", "earliest");
         ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, name);
         // Apache Kafka has no such setting, and never waits.
-        if (got(admin.describeConfigs(List.of(group)).all()).get(group).get(BACKOFF) != null) {
-            set(BACKOFF, "0");
+        if (got(admin.describeConfigs(List.of(group)).all()).get(group).get(Jobs.BACKOFF_MS) != null) {
+            set(Jobs.BACKOFF_MS, "0");
         }
     }
 
     void useDefaultBackoff() throws Exception {
-        set(BACKOFF, null);
+        set(Jobs.BACKOFF_MS, null);
     }
 
     String name() {
