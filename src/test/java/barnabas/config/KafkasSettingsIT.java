@@ -40,9 +40,12 @@ class KafkasSettingsIT {
                     ConfigDescriptions.broker(DEFAULTS),
                     BrokerConfigs::validate));
             ConfigDef onlyWhileRunning = (ConfigDef) kafka.loadClass("org.apache.kafka.server.config.QuotaConfig")
-                    .getMethod("brokerQuotaConfigs").invoke(null);
+                    .getMethod("brokerQuotaConfigs")
+                    .invoke(null);
             ignored.addAll(ignored(
-                    onlyWhileRunning.configKeys().values(), ConfigDescriptions.broker(DEFAULTS), BrokerConfigs::validate));
+                    onlyWhileRunning.configKeys().values(),
+                    ConfigDescriptions.broker(DEFAULTS),
+                    BrokerConfigs::validate));
             ignored.addAll(ignored(
                     definitions(kafka, "org.apache.kafka.storage.internals.log.LogConfig", "CONFIG"),
                     ConfigDescriptions.topic(Map.of(), DEFAULTS),

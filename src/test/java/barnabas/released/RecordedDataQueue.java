@@ -45,7 +45,9 @@ record RecordedDataQueue(BrokerProcess broker) {
     void create(Admin admin) throws Exception {
         Clients.of(broker).createTopic(TOPIC, 1, 1, Map.of());
         Jobs.configure(
-                admin, List.of(GROUP), Map.of("barnabas.share.delay.headers", "true", Jobs.DELIVERY_LIMIT, "10", Jobs.BACKOFF_MS, "0"));
+                admin,
+                List.of(GROUP),
+                Map.of("barnabas.share.delay.headers", "true", Jobs.DELIVERY_LIMIT, "10", Jobs.BACKOFF_MS, "0"));
     }
 
     void write(int run) throws Exception {

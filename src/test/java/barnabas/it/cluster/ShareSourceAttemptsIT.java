@@ -50,7 +50,8 @@ class ShareSourceAttemptsIT {
     }
 
     private static Jobs jobs(String name, int count) throws Exception {
-        Jobs jobs = new Jobs(cluster.clients(), system, name).create(PARTITIONS.size(), 1, Map.of(Jobs.BACKOFF_MS, "0"));
+        Jobs jobs =
+                new Jobs(cluster.clients(), system, name).create(PARTITIONS.size(), 1, Map.of(Jobs.BACKOFF_MS, "0"));
         jobs.send(numbers(0, count), PARTITIONS, Map.of());
         assertThat(PARTITIONS)
                 .map(partition -> cluster.leader(name, partition).id())

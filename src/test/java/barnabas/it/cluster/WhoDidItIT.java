@@ -126,7 +126,9 @@ class WhoDidItIT {
                 .succeeded();
         cluster.clients("anna").fill("a-shell", 1, 10);
         // Anna may not see the size of her topic, so she has to confirm a limit for it.
-        assertThat(cluster.command("anna", "topic config a-shell --set retention.bytes=1073741824 --set segment.ms=1h --yes")
+        assertThat(cluster.command(
+                                "anna",
+                                "topic config a-shell --set retention.bytes=1073741824 --set segment.ms=1h --yes")
                         .succeeded())
                 .contains("retention.bytes = 1 GiB", "segment.ms = 1h");
         await().untilAsserted(() -> assertThat(

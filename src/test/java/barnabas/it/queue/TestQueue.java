@@ -1,10 +1,10 @@
 package barnabas.it.queue;
 
-import barnabas.it.Jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.it.Clients;
+import barnabas.it.Jobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -23,8 +23,7 @@ class SaslUpgradeIT {
     void eachUpgradedBrokerRejoinsAndNoLongerGivesRecordsAway() throws Exception {
         Version old = Version.release(Version.NEWEST_RELEASE);
         try (Cluster cluster = Cluster.barnabas(
-                Users.administrator(PASSWORD),
-                "kafka { protocol = SASL_PLAINTEXT, insecure = true }")) {
+                Users.administrator(PASSWORD), "kafka { protocol = SASL_PLAINTEXT, insecure = true }")) {
             List<BrokerProcess> brokers = List.of(cluster.broker(1), cluster.broker(2), cluster.broker(3));
             brokers.forEach(broker -> broker.from(old.distribution()).launch());
             BrokerProcess.awaitStarted(brokers);
