@@ -235,7 +235,10 @@ class ConsoleEveryDayIT {
         open("/topics/a-logs/settings");
         browser.fill("[name='retention.ms']", "7");
         browser.follow("#configure button");
-        assertThat(browser.texts(".notice.warn")).singleElement().asString().contains("older than 7ms", "about 3,00");
+        assertThat(browser.texts(".notice.warn"))
+                .satisfiesExactlyInAnyOrder(
+                        loss -> assertThat(loss).contains("older than 7ms", "about 3,00"),
+                        doubt -> assertThat(doubt).contains("retention.ms has no unit"));
         browser.photograph("settings-question");
         assertThat(cluster.command("anna", "topic config a-logs").succeeded())
                 .containsPattern("\nretention.ms +7d +default");
