@@ -54,7 +54,7 @@ class SettingsTest {
         assertThat(connection.clientId()).isEqualTo("barnabas-client");
         var consume = consumer().resolve().consume();
         assertThat(consume.maxWaitMs()).isEqualTo(500);
-        assertThat(consume.reset()).isEqualTo(ConsumeOptions.Reset.LATEST);
+        assertThat(consume.reset()).isEqualTo(ConsumeOptions.Reset.NOT_SET);
         assertThat(consume.readCommitted()).isFalse();
     }
 

@@ -14,7 +14,7 @@ class BrokerRolesTest {
                 .containsExactlyInAnyOrder(
                         "broker-7",
                         "replication-25521",
-                        "features-5",
+                        "features-6",
                         "incarnation-1798000000000",
                         "replicas-max-16384");
         assertThat(BrokerRoles.replicasMax(roles)).hasValue(16_384);

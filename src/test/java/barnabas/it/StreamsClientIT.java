@@ -35,9 +35,9 @@ class StreamsClientIT extends ClientGroupContract {
 
     @Test
     void aGroupWhoseOffsetWasDeletedContinuesAtTheStartUnlessItsPolicySaysOtherwise() throws Exception {
-        TopicPartition partition = partition("overtaken", 0);
-        clients().createTopic("overtaken", 1, Map.of());
-        got(numbers("overtaken", 10).runWith(Producer.plainSink(producer()), system));
+        TopicPartition partition = partition("left-behind", 0);
+        clients().createTopic("left-behind", 1, Map.of());
+        got(numbers("left-behind", 10).runWith(Producer.plainSink(producer()), system));
         try (Admin admin = clients().admin()) {
             admin.alterConsumerGroupOffsets("slow", Map.of(partition, new OffsetAndMetadata(2)))
                     .all()
@@ -51,7 +51,7 @@ class StreamsClientIT extends ClientGroupContract {
                 .withBootstrapServers(broker.bootstrap())
                 .withGroupId("slow")
                 .withOffsetResetListener((where, from, to) -> jumps.add(from + " to " + to));
-        var toTheEnd = Subscriptions.topics("overtaken").until(Map.of(partition, 10L));
+        var toTheEnd = Subscriptions.topics("left-behind").until(Map.of(partition, 10L));
 
         assertThat(got(Consumer.plainSource(byDefault, toTheEnd)
                         .map(ConsumerRecord::offset)

@@ -15,6 +15,7 @@ import barnabas.log.flush.FlushLog;
 import barnabas.log.flush.FlushLogs;
 import barnabas.log.flush.Frames;
 import barnabas.log.flush.TokenFile;
+import barnabas.model.FeatureLevel;
 import barnabas.model.TopicIdPartition;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
@@ -111,7 +112,7 @@ class FlushLogReplayTest extends FlushLogFixture {
         assertThat(open(0).endOffset()).isEqualTo(JOINED);
         assertThat(open(1).endOffset()).isEqualTo(JOINED + 2);
         assertThat(process.damage).singleElement().asString().contains("flush-0.log", "position=4096");
-        assertThat(doubted).containsExactly(Map.of(folder(0), false, folder(1), false));
+        assertThat(doubted).containsExactly(Map.of(folder(0), true, folder(1), true));
         assertThat(LogFolder.files(disk.root()))
                 .filteredOn(name -> name.startsWith("flush-0.log.damaged-"))
                 .singleElement()
@@ -184,7 +185,7 @@ class FlushLogReplayTest extends FlushLogFixture {
         cutPower();
         doubts = doubted::add;
         open(0);
-        assertThat(doubted).containsExactly(Map.of(folder(0), false, folder(1), false));
+        assertThat(doubted).containsExactly(Map.of(folder(0), true, folder(1), true));
     }
 
     @ParameterizedTest
@@ -196,6 +197,7 @@ class FlushLogReplayTest extends FlushLogFixture {
     })
     void damagePutsAReplicaInDoubtIfThePageCacheMayHaveLostItsBytes(
             boolean restarted, boolean failed, boolean clean, boolean inDoubt, @TempDir Path root) throws IOException {
+        process.featureLevel = FeatureLevel.WRITE_CACHE - 1; // with the write cache, a kill can lose the bytes too
         Uuid before = Uuid.randomUuid();
         Uuid now = restarted ? Uuid.randomUuid() : before;
         TopicIdPartition partition = PartitionFolder.parse(

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import barnabas.log.PageCacheDisk.Kind;
 import barnabas.log.cache.WriteCache;
 import barnabas.log.flush.TokenFile;
+import barnabas.model.FeatureLevel;
 import barnabas.records.WireBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -151,6 +152,7 @@ class WriteCacheTest extends FlushLogFixture {
 
     @Test
     void belowItsFeatureLevelNothingIsCached() throws IOException {
+        process.featureLevel = FeatureLevel.WRITE_CACHE - 1;
         PartitionLog log = joined(0);
         writeFrames(log, 1);
         process.writeOuts.runAll();

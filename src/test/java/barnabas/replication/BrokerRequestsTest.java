@@ -209,7 +209,7 @@ class BrokerRequestsTest {
         requireFailure(ask(UNKNOWN, "a", LONG), "requests of kind=3 are not known");
         requireFailure(ask((byte) 4, "a", LONG), "thrown on purpose");
         requireFailure(ask((byte) 5, "a", LONG), "on purpose");
-        requireFailure(ask((byte) 6, "a", LONG), "the response is too long: bytes=122881");
+        requireFailure(ask((byte) 6, "a", LONG), "the response is too long: bytes=245761");
         requireFailure(ask(ECHO, "a".repeat(ReplicationLinks.REQUEST_MAX + 1), LONG), "the request is too long");
         String longest = "a".repeat(ReplicationLinks.REQUEST_MAX - "2 got ".length());
         assertThat(response(ask(ECHO, longest, LONG))).isEqualTo("2 got " + longest);
