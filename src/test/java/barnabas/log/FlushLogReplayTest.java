@@ -209,7 +209,9 @@ class FlushLogReplayTest extends FlushLogFixture {
             process.files.failedLogs().add(folder(0), 0);
         }
         kill();
+        process.featureLevel = FeatureLevel.WRITE_CACHE - 1;
         flipBit(first, IN_FIRST_FRAME);
+
         try (StateLog stateLog = StateLogs.open(root)) {
             stateLog.update(partition, state -> state.opened(before, AckedFrom.DISK));
             stateLog.update(partition, state -> clean ? state.closed(0, 0) : state);
