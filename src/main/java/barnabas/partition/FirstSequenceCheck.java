@@ -62,11 +62,7 @@ final class FirstSequenceCheck {
             lowestRefused.remove(producer);
             return Accepted.ACCEPTED;
         }
-        long waitMs = by.isLibrdkafka() ? LIBRDKAFKA_REPEAT_WAIT_MS : REPEAT_WAIT_MS;
-        lowestRefused.merge(
-                producer,
-                new Refusal(sequence, nowMs + waitMs),
-                (earlier, next) -> next.sequence() < earlier.sequence() ? next : earlier);
+        remember(producer, sequence, by.isLibrdkafka() ? LIBRDKAFKA_REPEAT_WAIT_MS : REPEAT_WAIT_MS, nowMs);
         // The producer tries again after this error, and keeps its epoch.
         return new Rejected(
                 Errors.NOT_ENOUGH_REPLICAS,
@@ -88,16 +84,26 @@ final class FirstSequenceCheck {
         Refusal lowest = lowestRefused.get(producer);
         if (lowest != null) {
             // Also when the time after the election is over, or else the next batch would overtake the refused one.
-            return sequence != lowest.sequence() && !lowest.isOutdated(nowMs);
+            return sequence != lowest.sequence();
         }
-        if (!by.isLibrdkafka() && nowMs >= refusesUntilMs) {
-            return false;
-        }
+        return by.isLibrdkafka() || nowMs < refusesUntilMs;
+    }
+
+    /**
+     * To forget a refusal is safe, because the producer's check then begins again. So a producer that finds no room is
+     * refused until another one has repeated its batch, or has given up.
+     */
+    private void remember(Producer producer, int sequence, long waitMs, long nowMs) {
         if (lowestRefused.size() == PRODUCERS_MAX) {
             lowestRefused.values().removeIf(refusal -> refusal.isOutdated(nowMs));
         }
-        // A batch whose refusal cannot be remembered would be refused for ever.
-        return lowestRefused.size() < PRODUCERS_MAX;
+        if (lowestRefused.size() < PRODUCERS_MAX || lowestRefused.containsKey(producer)) {
+            lowestRefused.merge(
+                    producer,
+                    new Refusal(sequence, nowMs + waitMs),
+                    (earlier, next) ->
+                            next.sequence() < earlier.sequence() || earlier.isOutdated(nowMs) ? next : earlier);
+        }
     }
 
     void clear() {

@@ -50,7 +50,7 @@ class FirstSequenceCheckTest {
         nowMs += FirstSequenceCheck.REPEAT_WAIT_MS - 1;
         assertThat(check(7, 20)).isInstanceOf(Rejected.class);
         nowMs++;
-
+        assertThat(check(7, 20)).isInstanceOf(Rejected.class);
         assertThat(check(7, 20)).isEqualTo(ACCEPTED);
     }
 
@@ -87,20 +87,50 @@ class FirstSequenceCheckTest {
         assertThat(checkOfLibrdkafka(20)).isInstanceOf(Rejected.class);
         nowMs++;
 
+        assertThat(checkOfLibrdkafka(20)).isInstanceOf(Rejected.class);
         assertThat(checkOfLibrdkafka(20)).isEqualTo(ACCEPTED);
     }
 
     @Test
-    void atTheLimitOnlyFurtherProducersGoUnchecked() {
-        for (int producerId = 0; producerId < FirstSequenceCheck.PRODUCERS_MAX; producerId++) {
-            assertThat(check(producerId, 10)).isInstanceOf(Rejected.class);
-        }
-        assertThat(check(7, 20)).isInstanceOf(Rejected.class);
+    void noBatchOvertakesOneThatIsRepeatedLate() {
+        assertThat(checkOfLibrdkafka(10)).isInstanceOf(Rejected.class);
+        nowMs += Duration.ofHours(1).toMillis();
+
+        assertThat(checkOfLibrdkafka(20)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(10)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(20)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(10)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void atTheLimitAFurtherProducerWaitsUntilAnotherHasRepeatedItsBatch() {
+        refuseOthersUpToTheLimit();
+
+        assertThat(checkOfLibrdkafka(10)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(20)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(10)).isInstanceOf(Rejected.class);
         assertThat(check(1000, 10)).isEqualTo(ACCEPTED);
 
+        assertThat(checkOfLibrdkafka(20)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(10)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(20)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(10)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void atTheLimitProducersThatHaveGivenUpMakeRoom() {
+        refuseOthersUpToTheLimit();
+        assertThat(check(8, 0)).isEqualTo(ACCEPTED);
         nowMs += FirstSequenceCheck.REPEAT_WAIT_MS;
 
-        assertThat(check(1001, 10)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(10)).isInstanceOf(Rejected.class);
+        assertThat(checkOfLibrdkafka(10)).isEqualTo(ACCEPTED);
+    }
+
+    private void refuseOthersUpToTheLimit() {
+        for (int other = 0; other < FirstSequenceCheck.PRODUCERS_MAX; other++) {
+            assertThat(check(1000 + other, 10)).isInstanceOf(Rejected.class);
+        }
     }
 
     private Check check(long producerId, int sequence) {
