@@ -6,6 +6,7 @@ import static org.apache.kafka.common.acl.AclOperation.ALTER_CONFIGS;
 import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import barnabas.access.Acl;
 import barnabas.controller.ControllerApi;
@@ -14,6 +15,7 @@ import barnabas.metadata.ConfigUpdates;
 import barnabas.metadata.Decision;
 import barnabas.metadata.MetadataRecord;
 import barnabas.model.Outcome;
+import barnabas.model.PartitionId;
 import barnabas.quota.QuotaEntity;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Proxy;
@@ -165,6 +167,22 @@ class ConsoleTasksTest {
 
         assertThat(configs()).isEmpty();
         assertThat(broker.node.metadata.image().clusterConfigs()).isEmpty();
+    }
+
+    @Test
+    void aShorterRetentionOfANewTopicWaitsForItsFirstLeaderInsteadOfAsking() throws Exception {
+        broker.topic("new", Map.of());
+        PartitionId partition = new PartitionId(
+                "new", 0, broker.node.metadata.image().topic("new").id());
+        broker.node.leaders.leaderless(partition);
+        int lookupsBefore = broker.node.leaders.lookups();
+
+        CompletableFuture<HttpResponse<String>> change = CompletableFuture.supplyAsync(
+                () -> broker.post(ROOT, "/api/topics/new/configs", "{\"configs\":{\"retention.ms\":\"12h\"}}"));
+        await().until(() -> change.isDone() || broker.node.leaders.lookups() > lookupsBefore);
+        broker.node.leaders.leads(partition, 1, 1, 1);
+
+        assertThat(change.get().statusCode()).as(change.get().body()).isEqualTo(200);
     }
 
     @Test

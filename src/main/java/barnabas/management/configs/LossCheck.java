@@ -48,7 +48,7 @@ record LossCheck(GroupResponders offsets, RecentUsage usage) {
                 .flatMap(topic -> topic.partitions().stream())
                 .flatMap(partition -> partition.replicas().stream())
                 .collect(Collectors.toSet());
-        return offsets.extents(partitions, losses.keptFromMs(System.currentTimeMillis()))
+        return offsets.awaitExtents(partitions, losses.keptFromMs(System.currentTimeMillis()))
                 .thenAcceptBoth(usage.of(brokers), (extents, reports) -> {
                     for (TopicImage topic : topics) {
                         List<RecordLosses.Partition> known = new ArrayList<>();

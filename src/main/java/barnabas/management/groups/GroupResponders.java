@@ -7,6 +7,7 @@ import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.management.groups.GroupsResponder.At;
 import barnabas.management.groups.GroupsResponder.Extent;
 import barnabas.management.groups.GroupsResponder.Located;
+import barnabas.management.http.Retries;
 import barnabas.model.BrokerId;
 import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
@@ -31,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupResponders {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+    private static final Duration OFFSETS_WITHIN = Duration.ofSeconds(4);
+
+    /** Asking only sends messages, so the timer's thread can do it. */
+    private static final Retries RETRIES = new Retries(Runnable::run);
 
     private final ClusterView cluster;
     private final BrokerService<GroupsResponder.Command> service;
@@ -84,6 +89,31 @@ public final class GroupResponders {
                                     });
                         })
                 .thenApply(done -> known);
+    }
+
+    /**
+     * As {@link #extents}, but asks again for a few seconds before it leaves a partition out. A new partition has no leader
+     * yet, and a leader that was just elected does not know its offsets at once.
+     */
+    public CompletionStage<Map<TopicPartition, Extent>> awaitExtents(
+            Collection<TopicPartition> partitions, @Nullable Long timestamp) {
+        return awaitExtents(partitions, timestamp, new ConcurrentHashMap<>(), Retries.deadlineAfter(OFFSETS_WITHIN));
+    }
+
+    private CompletionStage<Map<TopicPartition, Extent>> awaitExtents(
+            Collection<TopicPartition> partitions,
+            @Nullable Long timestamp,
+            Map<TopicPartition, Extent> known,
+            long untilNanos) {
+        return extents(partitions, timestamp).thenCompose(answered -> {
+            known.putAll(answered);
+            List<TopicPartition> left = partitions.stream()
+                    .filter(partition -> !known.containsKey(partition))
+                    .toList();
+            return left.isEmpty() || Retries.isOver(untilNanos)
+                    ? CompletableFuture.completedFuture(known)
+                    : RETRIES.again(() -> awaitExtents(left, timestamp, known, untilNanos));
+        });
     }
 
     /**

@@ -1,7 +1,7 @@
 package barnabas.management.messages;
 
-import static barnabas.management.messages.Retries.deadlineAfter;
-import static barnabas.management.messages.Retries.isOver;
+import static barnabas.management.http.Retries.deadlineAfter;
+import static barnabas.management.http.Retries.isOver;
 
 import akka.Done;
 import akka.NotUsed;
@@ -17,6 +17,7 @@ import barnabas.format.RecordDecoder;
 import barnabas.management.groups.GroupResponders;
 import barnabas.management.groups.GroupsResponder.Extent;
 import barnabas.management.http.Refusal;
+import barnabas.management.http.Retries;
 import barnabas.management.messages.MessagesResponder.Part;
 import barnabas.management.messages.MessagesResponder.Written;
 import barnabas.metadata.PartitionImage;
@@ -51,7 +52,6 @@ import org.jspecify.annotations.Nullable;
 final class MessageReader {
     static final String BLOCKING_DISPATCHER = "akka.actor.default-blocking-io-dispatcher";
 
-    private static final Duration OFFSETS_WITHIN = Duration.ofSeconds(4);
     private static final Duration READ_WITHIN = Duration.ofSeconds(5);
     private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(10);
 
@@ -97,7 +97,7 @@ final class MessageReader {
     /** Where the logs of these partitions begin and end, and their first offsets at or after a time. */
     CompletionStage<SortedMap<Integer, Gathering.Log>> logs(
             TopicImage topic, List<Integer> partitions, @Nullable Long timeMs) {
-        return extents(topic, partitions, timeMs, deadlineAfter(OFFSETS_WITHIN)).thenApply(extents -> {
+        return extents(topic, partitions, timeMs).thenApply(extents -> {
             SortedMap<Integer, Gathering.Log> logs = new TreeMap<>();
             extents.forEach((partition, extent) ->
                     logs.put(partition, new Gathering.Log(extent.start(), extent.end(), extent.atTimestamp())));
@@ -140,28 +140,22 @@ final class MessageReader {
         return chosen;
     }
 
-    /** The start and end offsets of partitions. A leader that was just elected does not know them at once. */
+    /** The start and end offsets of all these partitions. */
     private CompletionStage<Map<Integer, Extent>> extents(
-            TopicImage topic, List<Integer> partitions, @Nullable Long timeMs, long untilNanos) {
+            TopicImage topic, List<Integer> partitions, @Nullable Long timeMs) {
         List<TopicPartition> asked = partitions.stream()
                 .map(partition -> new TopicPartition(topic.name(), partition))
                 .toList();
-        return offsets.extents(asked, timeMs).thenCompose(answered -> {
+        return offsets.awaitExtents(asked, timeMs).thenApply(answered -> {
             Map<Integer, Extent> known = new HashMap<>();
-            answered.forEach((partition, extent) -> known.put(partition.partition(), extent));
-            List<Integer> left = partitions.stream()
-                    .filter(partition -> !known.containsKey(partition))
-                    .toList();
-            if (left.isEmpty()) {
-                return CompletableFuture.completedFuture(known);
+            for (TopicPartition partition : asked) {
+                Extent extent = answered.get(partition);
+                if (extent == null) {
+                    throw unreadable(topic, partition.partition());
+                }
+                known.put(partition.partition(), extent);
             }
-            if (isOver(untilNanos)) {
-                throw unreadable(topic, left.get(0));
-            }
-            return retries.again(() -> extents(topic, left, timeMs, untilNanos)).thenApply(more -> {
-                known.putAll(more);
-                return known;
-            });
+            return known;
         });
     }
 
@@ -231,7 +225,7 @@ final class MessageReader {
     /** New records, from now on. The stream ends when it is cancelled or the topic is deleted. */
     Source<ReadRecord, NotUsed> follow(TopicImage topic, int partition) {
         return Source.completionStageSource(extents(
-                                topic, chosen(topic, partition).led(), null, deadlineAfter(OFFSETS_WITHIN))
+                                topic, chosen(topic, partition).led(), null)
                         .thenApply(extents -> {
                             Map<Integer, Long> ends = new LinkedHashMap<>();
                             extents.forEach((number, extent) -> ends.put(number, extent.end()));

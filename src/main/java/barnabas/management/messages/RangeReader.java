@@ -6,6 +6,7 @@ import akka.japi.Pair;
 import akka.stream.javadsl.Source;
 import barnabas.broker.ClusterView;
 import barnabas.management.http.Refusal;
+import barnabas.management.http.Retries;
 import barnabas.management.messages.MessagesResponder.Part;
 import barnabas.management.messages.MessagesResponder.Transactional;
 import barnabas.metadata.TopicImage;

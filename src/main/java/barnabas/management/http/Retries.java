@@ -1,4 +1,4 @@
-package barnabas.management.messages;
+package barnabas.management.http;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -7,24 +7,24 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The pauses and deadlines of those who ask leaders for records. */
-record Retries(Executor executor) {
+/** The pauses and deadlines of those who ask leaders for offsets and records. */
+public record Retries(Executor executor) {
     /** The pause before a leader is asked again that had no answer or nothing new. */
     private static final Duration BACKOFF = Duration.ofMillis(100);
 
-    static long deadlineAfter(Duration time) {
+    public static long deadlineAfter(Duration time) {
         return System.nanoTime() + time.toNanos();
     }
 
-    static boolean isOver(long untilNanos) {
+    public static boolean isOver(long untilNanos) {
         return System.nanoTime() - untilNanos >= 0;
     }
 
-    <T> CompletionStage<T> again(Supplier<CompletionStage<T>> step) {
+    public <T> CompletionStage<T> again(Supplier<CompletionStage<T>> step) {
         return after(BACKOFF, step);
     }
 
-    <T> CompletionStage<T> after(Duration pause, Supplier<CompletionStage<T>> step) {
+    public <T> CompletionStage<T> after(Duration pause, Supplier<CompletionStage<T>> step) {
         return CompletableFuture.supplyAsync(
                         step, CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS, executor))
                 .thenCompose(later -> later);
