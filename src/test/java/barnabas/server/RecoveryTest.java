@@ -3,25 +3,40 @@ package barnabas.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import barnabas.controller.MetadataCodec;
+import barnabas.log.LogOptions;
+import barnabas.log.Logs;
+import barnabas.log.PartitionLog;
 import barnabas.log.directory.DataDirectory;
 import barnabas.log.directory.DirectoryMeta.Voter;
 import barnabas.log.directory.PartitionFolder;
 import barnabas.log.directory.ReplicaRecord;
 import barnabas.log.directory.StateLog;
+import barnabas.metadata.MetadataRecord;
+import barnabas.metadata.MetadataRecord.PartitionReassigned;
+import barnabas.metadata.MetadataRecord.TopicCreated;
+import barnabas.metadata.PartitionImage;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
+import barnabas.records.BatchFields;
+import barnabas.records.LogRecord;
+import barnabas.records.RecordBatches;
 import barnabas.server.config.NodeConfig;
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rule A1: an operator decides about a replica whose leader has contradicted committed records. */
+/** What an operator may decide about a stopped broker, such as one whose leader has contradicted it (rule A1). */
 class RecoveryTest {
     private static final BrokerId ONE = new BrokerId(1);
     private static final PartitionId PARTITION = PartitionId.METADATA;
@@ -93,5 +108,38 @@ class RecoveryTest {
         assertThatThrownBy(() -> recovered(Recovery.Verdict.RECOVER, new BrokerId(2), new BrokerId(3)))
                 .hasMessageContaining("epochs end at 100000000");
         assertThat(dir.resolve("recovered")).doesNotExist();
+    }
+
+    /** Rule M7: its log has lost the changes of the voters, so it would take itself for the only one. */
+    @Test
+    void aReplicaThatCopiesItsLogAnewDoesNotTakeTheFoundersForTheVoters() throws IOException {
+        PartitionId grown = new PartitionId("prices", 0, Uuid.randomUuid());
+        List<BrokerId> three = List.of(ONE, new BrokerId(2), new BrokerId(3));
+        try (DataDirectory directory = DataDirectory.open(dir, ONE, Optional.empty());
+                StateLog states = StateLog.open(directory, Runnable::run)) {
+            PartitionImage founded =
+                    new PartitionImage(0, List.of(ONE), List.of(directory.meta().directoryId()));
+            writeMetadata(
+                    directory,
+                    new TopicCreated(grown.topicId(), grown.topic(), List.of(founded), Map.of()),
+                    new PartitionReassigned(grown.topicId(), 0, three, List.of(), List.of(), null, false, List.of()));
+            states.update(grown.topicIdPartition(), ReplicaRecord::asDamaged);
+        }
+
+        try (Recovery recovery = Recovery.open(config, Set.of(new BrokerId(3)))) {
+            Recovery.PartitionPlan plan = recovery.plans().getLast();
+            assertThat(plan.voters()).isEqualTo(three);
+            assertThat(plan.verdict()).isEqualTo(Recovery.Verdict.ALIVE);
+        }
+    }
+
+    private static void writeMetadata(DataDirectory directory, MetadataRecord... records) throws IOException {
+        List<LogRecord> encoded = Stream.of(records)
+                .map(record -> LogRecord.of(0, null, ByteBuffer.wrap(MetadataCodec.encode(record))))
+                .toList();
+        LogOptions options = new LogOptions(1 << 20, Long.MAX_VALUE, -1, -1, 4096);
+        try (PartitionLog log = Logs.open(directory.folder(PartitionFolder.of(PARTITION)), options, 0)) {
+            log.append(new ByteBuffer[] {RecordBatches.build(BatchFields.at(0, 1), encoded)}, 0);
+        }
     }
 }

@@ -83,6 +83,9 @@ public record SourceFiles(Path folder, int batchBytesMax) {
             return SaslConfigs.SASL_JAAS_CONFIG
                     + " does not have the form MODULE required username=\"NAME\" password=\"PASSWORD\";";
         }
+        if (message.startsWith(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG + " has address=")) {
+            return CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG + " has an address that is not host:port";
+        }
         List<String> names = Stream.concat(
                         AdminClientConfig.configNames().stream(), ClientProperties.namesOfFiles().stream())
                 .filter(name -> message.contains(name)

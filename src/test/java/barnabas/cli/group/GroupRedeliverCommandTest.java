@@ -98,4 +98,15 @@ class GroupRedeliverCommandTest {
                 .isEqualTo(new CommandRun(
                         1, "Sent back: 3. Deleted from their topics: 0. Remaining: 5.\n", "barnabas: No leader.\n"));
     }
+
+    @Test
+    void itFailsIfRecordsThatHaveFailedAgainMayHaveTakenTheTurnOfOthers() {
+        responses.add("{\"sent\":2,\"gone\":0,\"remaining\":2,\"sentFailed\":2}");
+
+        CommandRun run = run("");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.out()).startsWith("Sent back: 4.");
+        assertThat(run.err()).contains("have failed again", "Run the command again");
+    }
 }

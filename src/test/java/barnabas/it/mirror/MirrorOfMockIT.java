@@ -184,7 +184,9 @@ class MirrorOfMockIT {
                 .contains("letters, digits");
         assertThat(mirror.run("describe", "").err()).contains("There is no mirror 'wrong'");
         assertThat(refusal(mirror, "client.id=x")).contains("bootstrap.servers is not set");
-        assertThat(refusal(mirror, "bootstrap.servers=nowhere")).contains("is not host:port");
+        assertThat(refusal(mirror, "bootstrap.servers=nowhere"))
+                .contains("bootstrap.servers has an address that is not host:port")
+                .doesNotContain("nowhere");
         assertThat(refusal(mirror, "bootstrap.servers=" + cluster.bootstrap())).contains("The source is this cluster");
         assertThat(
                         refusal(
