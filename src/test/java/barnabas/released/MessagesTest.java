@@ -7,19 +7,15 @@ import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializer;
 import akka.serialization.Serializers;
+import barnabas.MainClasses;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.typesafe.config.Config;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,9 +31,8 @@ class MessagesTest {
     /** The ids of Akka's serializers. */
     private static final Map<Integer, ObjectMapper> FORMATS = Map.of(31, new ObjectMapper(), 33, new CBORMapper());
 
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("barnabas");
+    private static final List<Class<?>> RECORDS =
+            MainClasses.named("barnabas\\..*").stream().filter(Class::isRecord).toList();
 
     private static final ActorSystem<Void> SYSTEM = Peer.start();
 
@@ -121,10 +116,7 @@ class MessagesTest {
     private static Stream<Class<?>> messages(Class<?> bound) {
         return bound.isRecord() || bound.isSealed()
                 ? Stream.of(bound)
-                : CLASSES.stream()
-                        .filter(type -> type.isRecord() && type.isAssignableTo(bound))
-                        .sorted(Comparator.comparing(JavaClass::getName))
-                        .map(JavaClass::reflect);
+                : RECORDS.stream().filter(bound::isAssignableFrom);
     }
 
     @Test

@@ -6,6 +6,7 @@ import barnabas.it.BrokerProcess;
 import barnabas.it.Clients;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -78,17 +79,25 @@ class RunningBrokerIT {
 
     @Test
     void programsForReleasedClientsCompileAndRunAsBefore(@TempDir Path folder) throws Exception {
+        List<UserProgram.Run> runs = new ArrayList<>();
         for (UserProgram program : UserProgram.all()) {
             if (Released.isBeingRecorded(program.folder().getParent())) {
                 program.record(BROKER.bootstrap(), folder);
             }
-            Path compiled = Files.createDirectories(folder.resolve("classes"));
+            Path compiled = Files.createTempDirectory(folder, "classes");
             assertThat(program.compile(compiled))
                     .as("%s: what users wrote against the client of this release must compile", program)
                     .isEmpty();
-            assertThat(program.run(BROKER.bootstrap(), List.of(compiled, program.folder()), folder))
-                    .as("%s: compiled today and compiled with its release, it must print the same", program)
-                    .isEqualTo(program.prints().repeat(2));
+            runs.add(new UserProgram.Run(program, compiled));
+            runs.add(new UserProgram.Run(program, program.folder()));
+        }
+
+        List<String> printed = UserProgram.run(BROKER.bootstrap(), runs, folder);
+
+        for (int i = 0; i < runs.size(); i++) {
+            assertThat(printed.get(i))
+                    .as("%s: compiled today and compiled with its release, it must print the same", runs.get(i))
+                    .isEqualTo(runs.get(i).program().prints());
         }
     }
 }

@@ -12,7 +12,9 @@ import com.typesafe.config.ConfigValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -66,7 +68,13 @@ class SettingsTest {
         Settings.ofFile()
                 .flatMap(setting -> setting.aliases().stream())
                 .forEach(alias -> today.add("barnabas." + alias.kafka() + " = " + sample(alias, defaults)));
-        Released.requireEach("node.conf", today, this::fault);
+        // Each release repeats the lines of the one before, and loading a configuration takes long.
+        Map<String, Optional<String>> faults = new HashMap<>();
+        Released.requireEach(
+                "node.conf",
+                today,
+                line -> faults.computeIfAbsent(line, unchecked -> Optional.ofNullable(fault(line)))
+                        .orElse(null));
     }
 
     /** The default value. Kafka's names for times contain the unit, so the values are only numbers. */

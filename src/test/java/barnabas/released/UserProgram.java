@@ -1,5 +1,8 @@
 package barnabas.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -19,7 +22,8 @@ import javax.tools.ToolProvider;
  */
 record UserProgram(Path folder) {
     private static final String NAME = "ClientProgram";
-    private static final long END_MAX_SECONDS = 120;
+    private static final long END_MAX_SECONDS = 60;
+    private static final String RUN_BEGINS = "--- the next program begins\n";
 
     /** The programs of all releases. */
     static List<UserProgram> all() {
@@ -29,7 +33,8 @@ record UserProgram(Path folder) {
     /** Writes its class files, and what it prints, beside its source. */
     void record(String broker, Path scratch) throws IOException, InterruptedException {
         compile(folder);
-        Files.writeString(printed(), run(broker, List.of(folder), scratch));
+        Files.writeString(
+                printed(), run(broker, List.of(new Run(this, folder)), scratch).getFirst());
     }
 
     /** Compiles it against today's client. Returns the errors of the compiler, which are empty if there are none. */
@@ -59,13 +64,17 @@ record UserProgram(Path folder) {
         return folder.resolve(NAME + ".txt");
     }
 
+    /** @param classes a folder with class files of the program */
+    record Run(UserProgram program, Path classes) {}
+
     /**
-     * Runs it with today's client, and with the library's settings of its release.
+     * Runs programs with today's client, and with the library's settings of their releases. They share one process,
+     * because loading the client takes longer than a program does.
      *
-     * @param classes folders with its class files, each of which is run
      * @param scratch a temporary folder
+     * @return what each has printed
      */
-    String run(String broker, List<Path> classes, Path scratch) throws IOException, InterruptedException {
+    static List<String> run(String broker, List<Run> runs, Path scratch) throws IOException, InterruptedException {
         Path silent = Files.writeString(scratch.resolve("logback.xml"), "<configuration/>");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -76,30 +85,34 @@ record UserProgram(Path folder) {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Dlogback.configurationFile=" + silent,
-                "-Dconfig.file=" + folder.resolveSibling("library.conf"),
                 "-cp",
                 System.getProperty("java.class.path"),
                 UserProgram.class.getName(),
                 broker));
-        classes.forEach(each -> command.add(each.toString()));
+        for (Run run : runs) {
+            command.add(run.program().folder().resolveSibling("library.conf").toString());
+            command.add(run.classes().toString());
+        }
         Path output = scratch.resolve("output");
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
-        if (!process.waitFor(END_MAX_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(END_MAX_SECONDS * runs.size(), TimeUnit.SECONDS)) {
             process.destroyForcibly().waitFor();
         }
-        return Files.readString(output);
+        String printed = Files.readString(output);
+        assertThat(printed).startsWith(RUN_BEGINS);
+        return List.of(printed.substring(RUN_BEGINS.length()).split(RUN_BEGINS, -1));
     }
 
-    /**
-     * Runs the program in a process of its own, once for each folder of class files. The arguments are a broker's
-     * address and these folders.
-     */
+    /** The arguments are a broker's address, and for each run a file with settings and a folder of class files. */
     public static void main(String[] arguments) throws Exception {
-        for (int i = 1; i < arguments.length; i++) {
-            URL classes = Path.of(arguments[i]).toUri().toURL();
+        for (int i = 1; i < arguments.length; i += 2) {
+            System.out.print(RUN_BEGINS);
+            System.setProperty("config.file", arguments[i]);
+            ConfigFactory.invalidateCaches();
+            URL classes = Path.of(arguments[i + 1]).toUri().toURL();
             try (URLClassLoader loader = new URLClassLoader(new URL[] {classes})) {
                 // Topics and groups that no other run has seen.
                 String[] given = {arguments[0], "run-" + UUID.randomUUID()};

@@ -57,7 +57,11 @@ record KeyTool(Path store, String password) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-J-XX:TieredStopAtLevel=1", // it starts twice as fast
-                "-J-XX:+UseSerialGC"));
+                "-J-XX:+UseSerialGC",
+                // The store's password is random and long, so deriving its keys slowly would protect nothing.
+                "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                "-J-Dkeystore.pkcs12.macIterationCount=1"));
         command.addAll(Arrays.asList(what));
         command.addAll(Arrays.asList(options));
         command.addAll(
