@@ -84,8 +84,10 @@
     <!-- Heap of the processes that run the integration tests. They remember everything that was sent. -->
     <it.heap>512m</it.heap>
     <!-- For all tests and their brokers. Most run only for seconds, so the optimizing compiler would cost more time
-         than it saves. The profiles full and bench use it, because their tests take longer. -->
-    <it.jit>-XX:TieredStopAtLevel=1</it.jit>
+         than it saves. Java collects garbage each time that the heap, the code cache or the metaspace has to grow, so
+         these begin large. The profiles full and bench have Java's defaults, because their tests take longer. -->
+    <short-lived.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:InitialRAMPercentage=12</short-lived.jvm>
+    <it.jit>${short-lived.jvm}</it.jit>
     <unit-tests.jit>${it.jit}</unit-tests.jit>
     <!-- Test classes that run at the same time. They mostly wait for brokers. -->
     <it.forks>3</it.forks>
@@ -656,50 +658,12 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <showWarnings>true</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
             <!-- Otherwise Java generates code for each string concatenation when it first runs, after every start. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- MixedMutabilityReturnType objects to a method that returns List.of() when it has nothing to collect. -->
-                <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=barnabas -Xep:NullAway:ERROR -Xep:StringSplitter:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EqualsGetClass:OFF</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- A test may be interrupted while it closes a resource. It ends then anyway. -->
-                <arg>-Xlint:-try</arg>
-                <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=barnabas -Xep:NullAway:OFF -Xep:StringSplitter:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:FutureReturnValueIgnored:OFF</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -713,15 +677,6 @@
             <formatAnnotations/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>formatting</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -739,6 +694,10 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <reportsDirectory>${unit-tests.reports}</reportsDirectory>
           <skip>${unit-tests.skip}</skip>
+          <systemPropertyVariables>
+            <barnabas.maven>${maven.home}/bin/mvn</barnabas.maven>
+            <barnabas.maven-repository>${settings.localRepository}</barnabas.maven-repository>
+          </systemPropertyVariables>
           <environmentVariables>
             <!-- Otherwise it would be the folder above that of the property jvm. -->
             <JAVA_HOME>${java.home}</JAVA_HOME>
@@ -1080,6 +1039,20 @@
             </configuration>
           </execution>
           <execution>
+            <!-- This must come after all steps that change the distribution's jars. It goes on beside the next steps. -->
+            <id>begin-class-archive</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${class-archive.skip}</skip>
+              <target>
+                <exec executable="${distribution}/bin/archive-classes" osfamily="unix" spawn="true"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The parts of the code that applications use, each as a jar with its sources and its pom. -->
             <id>libraries</id>
             <phase>package</phase>
@@ -1169,8 +1142,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- This must come after all steps that change the distribution's jars. Without it, everything works but
-                 starts more slowly. -->
+            <!-- Waits for the archive, or says why there is none. Without it, everything works but starts more slowly. -->
             <id>class-archive</id>
             <phase>package</phase>
             <goals>
@@ -1294,18 +1266,69 @@
 
   <profiles>
     <profile>
-      <!-- The short way to the result of a test, without formatter, linters and packages:
-           mvn -Pdev test -Dtest=NAME, or mvn -Pdev verify -Dit.test=NAME. -->
-      <id>dev</id>
-      <activation>
-        <property>
-          <name>maven.test.skip</name>
-          <value>true</value>
-        </property>
-      </activation>
+      <!-- Compiles all code once more, with the compiler's warnings, Error Prone and NullAway: mvn -Plint test-compile.
+           LintersTest runs this beside the other tests, because it keeps only one processor busy. -->
+      <id>lint</id>
       <properties>
-        <!-- With true, each change compiles all sources. -->
-        <compiles-all>false</compiles-all>
+        <unchecked.keep>true</unchecked.keep>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <showWarnings>true</showWarnings>
+              <compilerArgs>
+                <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <!-- MixedMutabilityReturnType objects to a method that returns List.of() when it has nothing to collect. -->
+                    <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=barnabas -Xep:NullAway:ERROR -Xep:StringSplitter:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EqualsGetClass:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <!-- A test may be interrupted while it closes a resource. It ends then anyway. -->
+                    <arg>-Xlint:-try</arg>
+                    <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=barnabas -Xep:NullAway:OFF -Xep:StringSplitter:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:FutureReturnValueIgnored:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The short way to the result of a test, without packages: mvn -Pdev test -Dtest=NAME, or
+           mvn -Pdev verify -Dit.test=NAME. -->
+      <id>dev</id>
+      <properties>
         <groups>!(soak | bench)</groups>
         <packages.skip>true</packages.skip>
         <!-- It takes longer than it saves in the few starts of one test. -->
@@ -1342,61 +1365,15 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <useIncrementalCompilation>${compiles-all}</useIncrementalCompilation>
-              <proc>none</proc>
-              <annotationProcessorPaths combine.self="override"/>
+              <!-- With true, each change compiles all sources. -->
+              <useIncrementalCompilation>false</useIncrementalCompilation>
             </configuration>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <compilerArgs combine.self="override">
-                    <arg>-XDstringConcat=inline</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compilerArgs combine.self="override">
-                    <arg>-XDstringConcat=inline</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>formatting</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>
     </profile>
     <profile>
-      <!-- The build for users: mvn package -Dmaven.test.skip. The profile dev leaves out formatter and linters, and this
-           one, which has to follow it, brings the packages back. -->
-      <id>product-only</id>
-      <activation>
-        <property>
-          <name>maven.test.skip</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <!-- Otherwise the classes of deleted sources would be packaged. -->
-        <compiles-all>true</compiles-all>
-        <packages.skip>false</packages.skip>
-        <class-archive.skip>false</class-archive.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The linters check only what is compiled, so no other build uses the classes of the profile dev. -->
+      <!-- The profile dev misses changed constants and deleted sources, so no other build uses its classes. -->
       <id>after-dev</id>
       <activation>
         <file>

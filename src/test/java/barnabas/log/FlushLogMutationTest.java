@@ -11,7 +11,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Breaks each safety rule of the flush log in turn. The simulation must then fail within a limited number of seeds. */
 @Tag("mutation")
-@Tag("side-by-side")
 class FlushLogMutationTest {
     private static final String LEAVE = "flushes.leaveFlushLog();";
 

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>{@code FlushLogMutationTest} compiles a copy of one class with a rule broken, and expects the simulation to
  * notice. If you rename a method or statement that a {@code Flaw} names, change the {@code Flaw} too.
  */
-@Tag("side-by-side")
 class FlushLogSimulationTest {
     /** {@link FlushLogMutationTest} uses the seeds up to this one, so they must pass without a mutation. */
     static final int SEEDS_OF_MUTATIONS = 30;

@@ -13,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A process is killed while it replaces segments, so the next one sees names that are not on disk yet. */
-@Tag("side-by-side")
 class InterruptedRecoveryTest {
     enum Change {
         COMPACTION,

@@ -11,7 +11,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Breaks each rule of mirrored partitions in turn. The simulation must then fail within a limited number of seeds. */
 @Tag("mutation")
-@Tag("side-by-side")
 class MirrorMutationTest {
     private static final int SEEDS_MAX = 5000;
 

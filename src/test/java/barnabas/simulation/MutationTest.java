@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * which the rule protects.
  */
 @Tag("mutation")
-@Tag("side-by-side")
 class MutationTest {
     /**
      * Each change to consensus changes what a seed does, so no test may rely on a certain seed. About one seed in 500

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Breaks each rule of copying and promoting in turn. The simulation must then fail within a limited number of seeds. */
 @Tag("mutation")
-@Tag("side-by-side")
 class CopyMutationTest {
     private static final int SEEDS = 500;
 

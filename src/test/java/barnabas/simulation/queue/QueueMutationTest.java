@@ -11,7 +11,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Breaks each safety rule of queues in turn. The simulation must then fail within a limited number of seeds. */
 @Tag("mutation")
-@Tag("side-by-side")
 class QueueMutationTest {
     private static final int SEEDS = 500;
     private static final String STATES = "group.ShareStates";

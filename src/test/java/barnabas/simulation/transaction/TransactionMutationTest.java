@@ -9,7 +9,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Breaks each rule in turn. The simulation must then fail within a limited number of seeds. */
 @Tag("mutation")
-@Tag("side-by-side")
 class TransactionMutationTest {
     private static final int SEEDS_MAX = 1000;
 
