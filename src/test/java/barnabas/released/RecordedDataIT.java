@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -60,13 +61,29 @@ class RecordedDataIT {
         return partition.startsWith("moved-") || partition.startsWith(RecordedDataMirror.MIRRORED);
     }
 
-    static Stream<Path> dataDirectories() throws IOException {
-        return RecordedDataArchive.recorded("broker");
+    static Stream<Path> ofTheNewestRelease() throws IOException {
+        return RecordedDataArchive.recorded("broker").filter(Released::isOfNewest);
+    }
+
+    static Stream<Path> ofOlderReleases() throws IOException {
+        return RecordedDataArchive.recorded("broker").filter(archive -> !Released.isOfNewest(archive));
     }
 
     @ParameterizedTest
-    @MethodSource("dataDirectories")
-    void aReleasedDataDirectoryHasItsContentsAndCanBeContinued(Path archive) throws Exception {
+    @MethodSource("ofTheNewestRelease")
+    void aDataDirectoryOfTheNewestReleaseHasItsContentsAndCanBeContinued(Path archive) throws Exception {
+        assertThatItOpensAndContinues(archive);
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofOlderReleases")
+    @Tag("cluster")
+    @Tag("side-by-side")
+    void aDataDirectoryOfAnOlderReleaseHasItsContentsAndCanBeContinued(Path archive) throws Exception {
+        assertThatItOpensAndContinues(archive);
+    }
+
+    private void assertThatItOpensAndContinues(Path archive) throws Exception {
         RecordedData recorded = RecordedDataArchive.contents(archive);
         long events = recorded.lines().filter(line -> line.startsWith("event ")).count();
         if (RecordedDataSchemas.areIn(recorded)) {

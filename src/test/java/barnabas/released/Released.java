@@ -2,6 +2,7 @@ package barnabas.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import barnabas.it.upgrade.Version;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,6 +52,12 @@ final class Released {
     /** Whether this is the folder of the release that is being recorded. */
     static boolean isBeingRecorded(Path folder) {
         return folder.getFileName().toString().equals(NEW);
+    }
+
+    /** Whether this file or folder belongs to the newest release. Slow tests of the others are left to the stage cluster. */
+    static boolean isOfNewest(Path recorded) {
+        Path release = recorded.getParent();
+        return release.endsWith(Version.NEWEST_RELEASE) || isBeingRecorded(release);
     }
 
     /**

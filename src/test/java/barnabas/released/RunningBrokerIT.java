@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,9 +80,20 @@ class RunningBrokerIT {
     }
 
     @Test
-    void programsForReleasedClientsCompileAndRunAsBefore(@TempDir Path folder) throws Exception {
+    void theProgramForTheNewestReleasedClientCompilesAndRunsAsBefore(@TempDir Path folder) throws Exception {
+        assertThatTheyRunAsBefore(program -> Released.isOfNewest(program.folder()), folder);
+    }
+
+    @Test
+    @Tag("cluster")
+    @Tag("side-by-side")
+    void programsForOlderClientsCompileAndRunAsBefore(@TempDir Path folder) throws Exception {
+        assertThatTheyRunAsBefore(program -> !Released.isOfNewest(program.folder()), folder);
+    }
+
+    private static void assertThatTheyRunAsBefore(Predicate<UserProgram> chosen, Path folder) throws Exception {
         List<UserProgram.Run> runs = new ArrayList<>();
-        for (UserProgram program : UserProgram.all()) {
+        for (UserProgram program : UserProgram.all().stream().filter(chosen).toList()) {
             if (Released.isBeingRecorded(program.folder().getParent())) {
                 program.record(BROKER.bootstrap(), folder);
             }
