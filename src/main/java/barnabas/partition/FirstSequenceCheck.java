@@ -90,8 +90,8 @@ final class FirstSequenceCheck {
     }
 
     /**
-     * To forget a refusal is safe, because the producer's check then begins again. So a producer that finds no room is
-     * refused until another one has repeated its batch, or has given up.
+     * A producer that finds no room is refused until another one has repeated its batch, or has given up. Its check then
+     * begins, so no refusal needs to be remembered for safety.
      */
     private void remember(Producer producer, int sequence, long waitMs, long nowMs) {
         if (lowestRefused.size() == PRODUCERS_MAX) {
@@ -103,6 +103,9 @@ final class FirstSequenceCheck {
                     new Refusal(sequence, nowMs + waitMs),
                     (earlier, next) ->
                             next.sequence() < earlier.sequence() || earlier.isOutdated(nowMs) ? next : earlier);
+        } else {
+            // Otherwise the next batch of Java's producer could pass unchecked.
+            refusesUntilMs = Math.max(refusesUntilMs, nowMs + REPEAT_WAIT_MS);
         }
     }
 

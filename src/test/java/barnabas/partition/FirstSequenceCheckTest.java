@@ -127,6 +127,16 @@ class FirstSequenceCheckTest {
         assertThat(checkOfLibrdkafka(10)).isEqualTo(ACCEPTED);
     }
 
+    @Test
+    void atTheLimitNoBatchOvertakesARefusedOneWhenTheTimeAfterTheElectionEnds() {
+        nowMs += FirstSequenceCheck.AFTER_ELECTION_MS - 1;
+        refuseOthersUpToTheLimit();
+        assertThat(check(7, 10)).isInstanceOf(Rejected.class);
+        nowMs++;
+
+        assertThat(check(7, 20)).isInstanceOf(Rejected.class);
+    }
+
     private void refuseOthersUpToTheLimit() {
         for (int other = 0; other < FirstSequenceCheck.PRODUCERS_MAX; other++) {
             assertThat(check(1000 + other, 10)).isInstanceOf(Rejected.class);
