@@ -67,7 +67,6 @@ final class GroupRedeliverCommand extends Subcommand {
             return discardFailed();
         }
         request(max);
-        long failedInFirst = total.sentFailed();
         boolean isComplete;
         try {
             isComplete = dryRun || sendTheRest();
@@ -80,7 +79,7 @@ final class GroupRedeliverCommand extends Subcommand {
                             + " has worked off its open records; `barnabas group lag` shows them.");
         }
         // A later request cannot tell a record that has failed again from one that has not had its turn.
-        if (total.sentFailed() > failedInFirst && total.remaining() > 0 && total.sent() < max) {
+        if (!dryRun && total.remaining() > 0 && total.sent() < max) {
             throw CommandFailure.failed(
                     "Records have failed again meanwhile, and others may not have been sent back yet."
                             + " Run the command again.");

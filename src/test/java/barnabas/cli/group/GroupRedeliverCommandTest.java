@@ -62,10 +62,14 @@ class GroupRedeliverCommandTest {
     }
 
     @Test
-    void itEndsAlthoughTheRecordsKeepFailing() {
+    void itEndsAlthoughTheRecordsKeepFailingAndSaysThatOthersMayNotHaveHadTheirTurn() {
         respond(2, 0, 4);
 
-        assertThat(run("").succeeded()).startsWith("Sent back: 6.");
+        CommandRun run = run("");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.out()).startsWith("Sent back: 6.");
+        assertThat(run.err()).contains("have failed again", "Run the command again");
     }
 
     @Test
@@ -97,16 +101,5 @@ class GroupRedeliverCommandTest {
         assertThat(run(""))
                 .isEqualTo(new CommandRun(
                         1, "Sent back: 3. Deleted from their topics: 0. Remaining: 5.\n", "barnabas: No leader.\n"));
-    }
-
-    @Test
-    void itFailsIfRecordsThatHaveFailedAgainMayHaveTakenTheTurnOfOthers() {
-        responses.add("{\"sent\":2,\"gone\":0,\"remaining\":2,\"sentFailed\":2}");
-
-        CommandRun run = run("");
-
-        assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.out()).startsWith("Sent back: 4.");
-        assertThat(run.err()).contains("have failed again", "Run the command again");
     }
 }
