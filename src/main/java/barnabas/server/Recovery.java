@@ -188,7 +188,8 @@ public final class Recovery implements AutoCloseable {
             plans.add(planFor(
                     PartitionId.METADATA,
                     log,
-                    votersInLog(log).orElse(storage.founders().voters())));
+                    votersInLog(log).orElse(storage.founders().voters()),
+ !state(PartitionId.METADATA).damaged()));
         } catch (IOException damaged) {
             throw new ConfigException(
                     "the metadata log cannot be read, and recovery is impossible without it: " + damaged.getMessage(),
@@ -204,8 +205,13 @@ public final class Recovery implements AutoCloseable {
                             known.add(id.topicIdPartition());
                             plans.add(planFor(id, topic, image));
                         }));
-        directory().partitions().stream()
+        List<PartitionFolder> unknown = directory().partitions().stream()
                 .filter(folder -> !known.contains(folder.key()))
+                .toList();
+        if (plans.getFirst().verdict() == Verdict.RECOVER) {
+            requireWholeMetadataFor(unknown);
+        }
+        unknown.stream()
                 .map(folder -> new PartitionId(folder.topic(), folder.partition(), folder.topicId()))
                 .forEach(id -> plans.add(new PartitionPlan(
                         id,
@@ -215,16 +221,24 @@ public final class Recovery implements AutoCloseable {
                         "it is deleted, or its replicas are on other brokers")));
     }
 
+    /** The next start would take these partitions for deleted (rule M4), although this may be their last copy. */
+    private void requireWholeMetadataFor(List<PartitionFolder> unknown) {
+        if (state(PartitionId.METADATA).damaged() && !unknown.isEmpty()) {
+            throw new ConfigException("the metadata log is not copied completely, and lacks " + unknown.size()
+                    + " partitions of this data-dir, which the broker would delete. Recover another broker if you can."
+                    + " Otherwise move these folders out of " + directory().folder(unknown.getFirst()).getParent()
+                    + ", and run the command again: "
+                    + unknown.stream().map(PartitionFolder::name).sorted().collect(Collectors.joining(" ")));
+        }
+    }
+
     /** Without a folder, the log is empty. The partition needs a leader all the same. */
     private PartitionPlan planFor(PartitionId id, TopicImage topic, MetadataImage image) {
         try (PartitionLog log = openLog(id)) {
             Optional<List<ReplicaId>> inLog = votersInLog(log);
-            PartitionPlan plan = planFor(
-                    id,
-                    log,
-                    storage.stateLog().state(id.topicIdPartition()).damaged()
-                            ? replicasOf(topic, id)
-                            : inLog.orElse(InitialVoters.listFor(image, id, self)));
+            PartitionPlan plan = state(id).damaged()
+                    ? planFor(id, log, replicasOf(topic, id), !topic.partitions().get(id.partition()).isMoving())
+                    : planFor(id, log, inLog.orElse(InitialVoters.listFor(image, id, self)), true);
             if (plan.verdict() != Verdict.RECOVER) {
                 return plan;
             }
@@ -252,51 +266,16 @@ public final class Recovery implements AutoCloseable {
                 .toList();
     }
 
-    private PartitionPlan planFor(PartitionId id, PartitionLog log, List<ReplicaId> voters) {
-        BrokerId here = self.broker();
-        List<ReplicaId> left = voters.stream()
-                .filter(voter -> voter.equals(self) || (!voter.broker().equals(here) && !lost.contains(voter.broker())))
-                .toList();
-        List<BrokerId> brokers = voters.stream().map(ReplicaId::broker).toList();
-        if (brokers.stream().noneMatch(here::equals)) {
-            return new PartitionPlan(id, Verdict.STRANGER, brokers, log.position(), "this broker is not a voter of it");
-        }
-        if (voters.equals(List.of(self))) {
-            return new PartitionPlan(
-                    id,
-                    Verdict.RECOVER,
-                    brokers,
-                    log.position(),
-                    "it has no other voter: its epoch is raised, in case this data is an older copy");
-        }
-        if (left.size() > voters.size() / 2) {
-            return storage.stateLog().state(id.topicIdPartition()).contradicted()
-                    ? new PartitionPlan(
-                            id,
-                            Verdict.REPLACE,
-                            brokers,
-                            log.position(),
-                            "its leader has different committed records: those of this broker are moved aside; to keep"
-                                    + " them instead, name the other brokers as lost")
-                    : new PartitionPlan(id, Verdict.ALIVE, brokers, log.position(), "a majority of its voters is left");
-        }
-        List<BrokerId> others = left.stream()
-                .map(ReplicaId::broker)
-                .filter(broker -> !broker.equals(here))
-                .toList();
-        return others.isEmpty()
-                ? new PartitionPlan(id, Verdict.RECOVER, brokers, log.position(), "its majority is lost")
-                : new PartitionPlan(
-                        id,
-                        Verdict.CHOOSE,
-                        brokers,
-                        log.position(),
-                        "brokers " + others + " have replicas too: compare them, and name the brokers with the lower"
-                                + " end as lost");
+    private PartitionPlan planFor(PartitionId id, PartitionLog log, List<ReplicaId> voters, boolean areCertain) {
+        return new Survivors(self, lost).plan(id, log.position(), state(id), voters, areCertain);
+    }
+
+    private ReplicaRecord state(PartitionId id) {
+        return storage.stateLog().state(id.topicIdPartition());
     }
 
     private PartitionLog openLog(PartitionId id) throws IOException {
-        ReplicaRecord state = storage.stateLog().state(id.topicIdPartition());
+        ReplicaRecord state = state(id);
         return PartitionLog.open(
                 directory().folder(PartitionFolder.of(id)),
                 OPTIONS,
@@ -408,7 +387,7 @@ public final class Recovery implements AutoCloseable {
 
     /** Rule U4. The store has the epochs of earlier recoveries from the same copy. */
     private long nextEpoch(PartitionPlan plan) {
-        int term = storage.stateLog().state(plan.partition().topicIdPartition()).term();
+        int term = state(plan.partition()).term();
         int highest = Math.max(Math.max(term, plan.end().epoch()), store.highestEpoch(plan.partition()));
         int lowest = createdByMirrors.contains(plan.partition()) ? Eras.FIRST_PROMOTED : Position.NO_EPOCH;
         return (long) Math.max(lowest, highest) + Position.EPOCHS_PER_RECOVERY;
@@ -421,7 +400,7 @@ public final class Recovery implements AutoCloseable {
             storage.stateLog()
                     .update(
                             id.topicIdPartition(),
-                            state -> state.withVote(epoch, vote).sound(state.bootId()))
+                            state -> state.withVote(epoch, vote).committedAtMost(log.endOffset()))
                     .toCompletableFuture()
                     .join();
             if (unpromoted.contains(id)) {
@@ -429,9 +408,10 @@ public final class Recovery implements AutoCloseable {
             } else {
                 ForcedMembership.append(log, epoch, List.of(vote), System.currentTimeMillis());
             }
+            // A damaged log counts only AFTER it names its new voters (rule M7).
             long end = log.endOffset();
             storage.stateLog()
-                    .update(id.topicIdPartition(), state -> state.withFlushed(end))
+                    .update(id.topicIdPartition(), state -> state.withFlushed(end).sound(state.bootId()))
                     .toCompletableFuture()
                     .join();
         }

@@ -1,5 +1,6 @@
 package barnabas.server;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,7 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an operator may decide about a stopped broker, such as one whose leader has contradicted it (rule A1). */
 class RecoveryTest {
     private static final BrokerId ONE = new BrokerId(1);
+    private static final List<BrokerId> THREE = List.of(ONE, new BrokerId(2), new BrokerId(3));
     private static final PartitionId PARTITION = PartitionId.METADATA;
+    private static final PartitionId GROWN = new PartitionId("prices", 0, new Uuid(7, 1));
 
     @TempDir
     Path dir;
@@ -113,23 +116,76 @@ class RecoveryTest {
     /** Rule M7: its log has lost the changes of the voters, so it would take itself for the only one. */
     @Test
     void aReplicaThatCopiesItsLogAnewDoesNotTakeTheFoundersForTheVoters() throws IOException {
-        PartitionId grown = new PartitionId("prices", 0, Uuid.randomUuid());
-        List<BrokerId> three = List.of(ONE, new BrokerId(2), new BrokerId(3));
-        try (DataDirectory directory = DataDirectory.open(dir, ONE, Optional.empty());
-                StateLog states = StateLog.open(directory, Runnable::run)) {
-            PartitionImage founded =
-                    new PartitionImage(0, List.of(ONE), List.of(directory.meta().directoryId()));
-            writeMetadata(
-                    directory,
-                    new TopicCreated(grown.topicId(), grown.topic(), List.of(founded), Map.of()),
-                    new PartitionReassigned(grown.topicId(), 0, three, List.of(), List.of(), null, false, List.of()));
-            states.update(grown.topicIdPartition(), ReplicaRecord::asDamaged);
+        copiesGrownPartitionAnew(List.of());
+
+        assertThat(planOfGrown().voters()).isEqualTo(THREE);
+        assertThat(planOfGrown().verdict()).isEqualTo(Recovery.Verdict.ALIVE);
+    }
+
+    @Test
+    void aReplicaThatCopiesItsLogAnewIsNoPartOfAMajority() throws IOException {
+        copiesGrownPartitionAnew(List.of());
+
+        assertThat(planOfGrown(new BrokerId(3)).verdict()).isEqualTo(Recovery.Verdict.CHOOSE);
+    }
+
+    @Test
+    void replicasThatAreBeingAddedMayNotVoteYet() throws IOException {
+        copiesGrownPartitionAnew(List.of(new BrokerId(4), new BrokerId(5)));
+
+        assertThat(planOfGrown(new BrokerId(3)).verdict()).isEqualTo(Recovery.Verdict.CHOOSE);
+    }
+
+    @Test
+    void offsetsThatAnIncompleteLogLacksDoNotCountAsCommittedAfterItsRecovery() throws IOException {
+        copiesGrownPartitionAnew(List.of());
+
+        try (Recovery recovery = Recovery.open(config, Set.of(new BrokerId(2), new BrokerId(3)))) {
+            recovery.apply();
         }
 
-        try (Recovery recovery = Recovery.open(config, Set.of(new BrokerId(3)))) {
-            Recovery.PartitionPlan plan = recovery.plans().getLast();
-            assertThat(plan.voters()).isEqualTo(three);
-            assertThat(plan.verdict()).isEqualTo(Recovery.Verdict.ALIVE);
+        try (DataDirectory directory = DataDirectory.open(dir, ONE, Optional.empty());
+                StateLog states = StateLog.open(directory, Runnable::run)) {
+            assertThat(states.state(GROWN.topicIdPartition()).damaged()).isFalse();
+            assertThat(states.state(GROWN.topicIdPartition()).highWatermark()).isZero();
+        }
+    }
+
+    @Test
+    void incompleteMetadataAreNotRecoveredWhileTheyLackAPartitionOfTheDisk() throws IOException {
+        Path folder;
+        try (DataDirectory directory = DataDirectory.open(dir, ONE, Optional.empty());
+                StateLog states = StateLog.open(directory, Runnable::run)) {
+            states.update(PARTITION.topicIdPartition(), ReplicaRecord::asDamaged);
+            folder = Files.createDirectories(directory.folder(PartitionFolder.of(GROWN)));
+        }
+
+        assertThatThrownBy(() -> recovered(Recovery.Verdict.RECOVER, new BrokerId(2), new BrokerId(3)))
+                .hasMessageContaining("which the broker would delete")
+                .hasMessageEndingWith(folder.getFileName().toString());
+
+        Files.delete(folder);
+        assertThat(recovered(Recovery.Verdict.RECOVER, new BrokerId(2), new BrokerId(3)).damaged())
+                .isFalse();
+    }
+
+    /** This broker has founded the partition alone. It has discarded a log with 1,000 committed offsets. */
+    private void copiesGrownPartitionAnew(List<BrokerId> adding) throws IOException {
+        List<BrokerId> replicas = Stream.concat(THREE.stream(), adding.stream()).toList();
+        try (DataDirectory directory = DataDirectory.open(dir, ONE, Optional.empty());
+                StateLog states = StateLog.open(directory, Runnable::run)) {
+            PartitionImage founded = new PartitionImage(0, List.of(ONE), List.of(directory.meta().directoryId()));
+            writeMetadata(
+                    directory,
+                    new TopicCreated(GROWN.topicId(), GROWN.topic(), List.of(founded), Map.of()),
+                    new PartitionReassigned(GROWN.topicId(), 0, replicas, adding, List.of(), null, false, List.of()));
+            states.update(GROWN.topicIdPartition(), state -> state.committed(1000).asIncomplete());
+        }
+    }
+
+    private Recovery.PartitionPlan planOfGrown(BrokerId... lost) {
+        try (Recovery recovery = Recovery.open(config, Set.of(lost))) {
+            return recovery.plans().getLast();
         }
     }
 

@@ -139,6 +139,11 @@ public record ReplicaRecord(
         return with(starts, flushedOffset, Math.max(highWatermark, offset));
     }
 
+    /** For a forced recovery of a log that lacks committed batches, because other batches will get their offsets. */
+    public ReplicaRecord committedAtMost(long endOffset) {
+        return with(starts, flushedOffset, Math.min(highWatermark, endOffset));
+    }
+
     /**
      * Records that the log is damaged and will be copied from a leader. Must be recorded BEFORE anything in the log is
      * changed. What was known of the log no longer holds, but epoch and vote do (rule L8).
