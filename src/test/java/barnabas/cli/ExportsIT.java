@@ -101,6 +101,9 @@ class ExportsIT {
         CommandRun.withInput("a\nb\nc\nd\n", "produce old -b " + broker.bootstrap())
                 .succeeded();
         run("consume old --group late --from beginning --max 1").succeeded();
+        assertThat(run("group describe late").succeeded())
+                .as("a member that stayed would hold up the next command")
+                .contains("Empty");
         run("topic empty old --partition 0 --before 3").succeeded();
 
         CommandRun rest = run("consume old --group late --exit-at-end");

@@ -45,12 +45,14 @@ final class GroupReader {
 
     /** Waits until the stream has completed and its source has left the group. Ctrl-C drains the stream. */
     static void awaitEnd(Streams streams, Consumer.DrainingControl<Done> control) throws InterruptedException {
-        var leaving = new Thread(() -> awaitLeft(
-                control.drainAndShutdown(streams.system().dispatcher()).thenCompose(done -> control.isShutdown())));
+        Runnable leave = () -> awaitLeft(
+                control.drainAndShutdown(streams.system().dispatcher()).thenCompose(done -> control.isShutdown()));
+        var leaving = new Thread(leave);
         Runtime.getRuntime().addShutdownHook(leaving);
         try {
             Streams.await(control.streamCompletion());
-            awaitLeft(control.isShutdown());
+            // After --max, the source would still wait for the commits of records that it has read ahead.
+            leave.run();
         } finally {
             removeHook(leaving);
         }
