@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * comparing --the source has our last batch, or has deleted it--> copying
  * comparing --the source's high watermark is below our end--> probing
  * probing   --the source accepts our end, so only its high watermark lags--> comparing
+ * copying   --a response of another session--> comparing
  * any       --a wrong CRC, or {@link #beginFetching}--> comparing
  * </pre>
  *
@@ -64,6 +65,7 @@ public final class CopyPlan {
     /** What the source has deleted before the mirror first saw it does not count as missed. */
     private boolean isFirstCopy;
 
+    private long session;
     private long knownStart;
     private long corruptOffset = -1;
     private int crcFailures;
@@ -97,9 +99,12 @@ public final class CopyPlan {
         return last == null ? end : last.baseOffset();
     }
 
-    /** The source has refused an offset as out of range. Returns why to stop, or null to fetch from its start. */
-    public @Nullable String onOutOfRange(long refusedOffset, long sourceStart) {
-        return sourceStart > refusedOffset
+    /**
+     * The source has refused an offset at or above its start as out of range. Returns why to stop, or null to try again: a
+     * tiered Apache Kafka also refuses offsets that it has, until it has read the list of its remote segments.
+     */
+    public @Nullable String onOutOfRange(long refusedOffset, long sourceEnd) {
+        return sourceEnd >= refusedOffset
                 ? null
                 : "the source ends before offset " + end + ", so it has lost records that were copied";
     }
@@ -107,10 +112,14 @@ public final class CopyPlan {
     /**
      * Decides what a response of the source adds to the copy.
      *
+     * @param ofSession changes with each lost connection. A source that was restored from a backup meanwhile uses its offsets
+     *     and its epochs again, so only the comparison shows that
      * @param batches as fetched; the last one can be incomplete
      */
-    public Step onResponse(ByteBuffer batches, long sourceStart, long sourceEnd) {
-        if (phase == Phase.PROBING) {
+    public Step onResponse(long ofSession, ByteBuffer batches, long sourceStart, long sourceEnd) {
+        boolean mayBeOtherLog = ofSession != session && phase == Phase.COPYING && last != null;
+        session = ofSession;
+        if (phase == Phase.PROBING || mayBeOtherLog) {
             return new Step(null, OptionalLong.of(beginFetching()), null);
         }
         List<ByteBuffer> fetched = new ArrayList<>();

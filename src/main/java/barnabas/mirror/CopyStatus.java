@@ -7,12 +7,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param waitsFor why it copies nothing now; null while it copies
  * @param sourceEnd the source's high watermark in its last response; -1 before the first one
- * @param idleMs for how long responses have had this high watermark
+ * @param idleMs for how long responses have had this high watermark, or {@link #NOT_COMPARED}
  * @param offsetsPerSecond how fast the lag shrinks
  * @param lagMs see {@link Lag}; -1 if it is not known
  */
 public record CopyStatus(
         @Nullable String waitsFor, long sourceStart, long sourceEnd, long idleMs, double offsetsPerSecond, long lagMs) {
+    /** The source may have changed since its last response, and the last batch is still to be compared (rule Y12). */
+    static final long NOT_COMPARED = -1;
+
     public static CopyStatus waiting(String reason) {
         return new CopyStatus(reason, -1, -1, 0, 0, -1);
     }
@@ -24,5 +27,9 @@ public record CopyStatus(
 
     public CopyStatus waitingFor(String reason) {
         return new CopyStatus(reason, sourceStart, sourceEnd, idleMs, offsetsPerSecond, lagMs);
+    }
+
+    public CopyStatus notCompared() {
+        return new CopyStatus(waitsFor, sourceStart, sourceEnd, NOT_COMPARED, offsetsPerSecond, lagMs);
     }
 }

@@ -46,7 +46,9 @@ public record PromotionCheck(List<TopicImage> topics, Map<TopicPartition, Partit
             return "waits: " + copy.waitsFor();
         }
         if (copy.idleMs() < IDLE_MIN_MS) {
-            return "still gets records at the source: stop its producers";
+            return copy.idleMs() == CopyStatus.NOT_COMPARED
+                    ? "has not compared its last batch with the source's since it was interrupted"
+                    : "still gets records at the source: stop its producers";
         }
         return report.lastStableOffset() < report.end()
                 ? "has an open transaction from offset " + report.lastStableOffset() + " on: let its producer end it"

@@ -189,7 +189,7 @@ public final class Recovery implements AutoCloseable {
                     PartitionId.METADATA,
                     log,
                     votersInLog(log).orElse(storage.founders().voters()),
- !state(PartitionId.METADATA).damaged()));
+                    !state(PartitionId.METADATA).damaged()));
         } catch (IOException damaged) {
             throw new ConfigException(
                     "the metadata log cannot be read, and recovery is impossible without it: " + damaged.getMessage(),
@@ -226,7 +226,8 @@ public final class Recovery implements AutoCloseable {
         if (state(PartitionId.METADATA).damaged() && !unknown.isEmpty()) {
             throw new ConfigException("the metadata log is not copied completely, and lacks " + unknown.size()
                     + " partitions of this data-dir, which the broker would delete. Recover another broker if you can."
-                    + " Otherwise move these folders out of " + directory().folder(unknown.getFirst()).getParent()
+                    + " Otherwise move these folders out of "
+                    + directory().folder(unknown.getFirst()).getParent()
                     + ", and run the command again: "
                     + unknown.stream().map(PartitionFolder::name).sorted().collect(Collectors.joining(" ")));
         }
@@ -237,7 +238,11 @@ public final class Recovery implements AutoCloseable {
         try (PartitionLog log = openLog(id)) {
             Optional<List<ReplicaId>> inLog = votersInLog(log);
             PartitionPlan plan = state(id).damaged()
-                    ? planFor(id, log, replicasOf(topic, id), !topic.partitions().get(id.partition()).isMoving())
+                    ? planFor(
+                            id,
+                            log,
+                            replicasOf(topic, id),
+                            !topic.partitions().get(id.partition()).isMoving())
                     : planFor(id, log, inLog.orElse(InitialVoters.listFor(image, id, self)), true);
             if (plan.verdict() != Verdict.RECOVER) {
                 return plan;
@@ -411,7 +416,9 @@ public final class Recovery implements AutoCloseable {
             // A damaged log counts only AFTER it names its new voters (rule M7).
             long end = log.endOffset();
             storage.stateLog()
-                    .update(id.topicIdPartition(), state -> state.withFlushed(end).sound(state.bootId()))
+                    .update(
+                            id.topicIdPartition(),
+                            state -> state.withFlushed(end).sound(state.bootId()))
                     .toCompletableFuture()
                     .join();
         }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** The cases that {@code CopySimulation} does not reach. */
 class CopyPlanTest {
+    private static final long SESSION = 1;
+
     private static ByteBuffer batch(long offset, String... keys) {
         return RecordBatches.build(
                 BatchFields.at(offset, 0),
@@ -35,7 +37,7 @@ class CopyPlanTest {
         ByteBuffer compacted = CompactedBatch.of(batch(5, "a", "b"), record -> record.offset() == 6, true, 0);
         CopyPlan plan = after(batch(5, "a", "b"));
 
-        assertThat(plan.onResponse(compacted, 0, 7).stop()).isNull();
+        assertThat(plan.onResponse(SESSION, compacted, 0, 7).stop()).isNull();
         assertThat(plan.isCopying()).isTrue();
     }
 
@@ -44,26 +46,28 @@ class CopyPlanTest {
         CopyPlan plan = after(batch(5, "a"));
         ByteBuffer nothing = ByteBuffer.allocate(0);
 
-        assertThat(plan.onResponse(nothing, 3, 5)).isEqualTo(new CopyPlan.Step(null, OptionalLong.of(6), null));
-        assertThat(plan.onResponse(batch(6, "b"), 3, 7)).isEqualTo(new CopyPlan.Step(null, OptionalLong.of(5), null));
-        assertThat(plan.onResponse(batch(5, "other"), 3, 7).stop()).contains("differs from what was copied");
+        assertThat(plan.onResponse(SESSION, nothing, 3, 5))
+                .isEqualTo(new CopyPlan.Step(null, OptionalLong.of(6), null));
+        assertThat(plan.onResponse(SESSION, batch(6, "b"), 3, 7))
+                .isEqualTo(new CopyPlan.Step(null, OptionalLong.of(5), null));
+        assertThat(plan.onResponse(SESSION, batch(5, "other"), 3, 7).stop()).contains("differs from what was copied");
     }
 
     @Test
     void aBatchThatIsTooLargeOrTooFarStopsTheCopy() {
         assertThat(new CopyPlan(0, null, 70)
-                        .onResponse(batch(0, "a", "b"), 0, 2)
+                        .onResponse(SESSION, batch(0, "a", "b"), 0, 2)
                         .stop())
                 .contains("limits.request-bytes");
         CopyPlan.Step far =
-                new CopyPlan(0, null, 1000).onResponse(batch(CopyPlan.OFFSET_LIMIT, "a"), 0, Long.MAX_VALUE);
+                new CopyPlan(0, null, 1000).onResponse(SESSION, batch(CopyPlan.OFFSET_LIMIT, "a"), 0, Long.MAX_VALUE);
         assertThat(far.stop()).contains("copies only offsets below");
         assertThat(far.append()).isNull();
     }
 
     @Test
     void aDamagedBaseOffsetIsFetchedAgain() {
-        CopyPlan.Step step = new CopyPlan(0, null, 1000).onResponse(batch(1L << 40, "a"), 0, 1);
+        CopyPlan.Step step = new CopyPlan(0, null, 1000).onResponse(SESSION, batch(1L << 40, "a"), 0, 1);
 
         assertThat(step).isEqualTo(new CopyPlan.Step(null, OptionalLong.of(0), null));
     }
@@ -71,9 +75,9 @@ class CopyPlanTest {
     @Test
     void recordsAreAlsoMissedInAPartitionThatWasEmpty() {
         CopyPlan plan = new CopyPlan(0, null, 1000);
-        plan.onResponse(ByteBuffer.allocate(0), 0, 0);
+        plan.onResponse(SESSION, ByteBuffer.allocate(0), 0, 0);
 
-        assertThat(plan.onResponse(batch(10, "a"), 10, 11).append().missedOffsets())
+        assertThat(plan.onResponse(SESSION, batch(10, "a"), 10, 11).append().missedOffsets())
                 .isEqualTo(10);
     }
 
@@ -81,11 +85,11 @@ class CopyPlanTest {
     void onlyALaterGapBelowTheSourcesStartCountsAsMissed() {
         CopyPlan plan = new CopyPlan(0, null, 1000);
 
-        assertThat(plan.onResponse(batch(10, "a"), 10, 11).append().missedOffsets())
+        assertThat(plan.onResponse(SESSION, batch(10, "a"), 10, 11).append().missedOffsets())
                 .isZero();
-        assertThat(plan.onResponse(batch(20, "b"), 10, 21).append().missedOffsets())
+        assertThat(plan.onResponse(SESSION, batch(20, "b"), 10, 21).append().missedOffsets())
                 .isZero();
-        assertThat(plan.onResponse(batch(40, "c"), 30, 41).append().missedOffsets())
+        assertThat(plan.onResponse(SESSION, batch(40, "c"), 30, 41).append().missedOffsets())
                 .isEqualTo(9);
     }
 }

@@ -1,6 +1,5 @@
 package barnabas.server;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +25,7 @@ import barnabas.server.config.NodeConfig;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -165,7 +165,8 @@ class RecoveryTest {
                 .hasMessageEndingWith(folder.getFileName().toString());
 
         Files.delete(folder);
-        assertThat(recovered(Recovery.Verdict.RECOVER, new BrokerId(2), new BrokerId(3)).damaged())
+        assertThat(recovered(Recovery.Verdict.RECOVER, new BrokerId(2), new BrokerId(3))
+                        .damaged())
                 .isFalse();
     }
 
@@ -174,12 +175,14 @@ class RecoveryTest {
         List<BrokerId> replicas = Stream.concat(THREE.stream(), adding.stream()).toList();
         try (DataDirectory directory = DataDirectory.open(dir, ONE, Optional.empty());
                 StateLog states = StateLog.open(directory, Runnable::run)) {
-            PartitionImage founded = new PartitionImage(0, List.of(ONE), List.of(directory.meta().directoryId()));
+            PartitionImage founded =
+                    new PartitionImage(0, List.of(ONE), List.of(directory.meta().directoryId()));
             writeMetadata(
                     directory,
                     new TopicCreated(GROWN.topicId(), GROWN.topic(), List.of(founded), Map.of()),
                     new PartitionReassigned(GROWN.topicId(), 0, replicas, adding, List.of(), null, false, List.of()));
-            states.update(GROWN.topicIdPartition(), state -> state.committed(1000).asIncomplete());
+            states.update(
+                    GROWN.topicIdPartition(), state -> state.committed(1000).asIncomplete());
         }
     }
 

@@ -144,6 +144,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
 
     private void followLimits() {
         boolean wasHeldBack = responseBytesMax() == 0;
+        boolean wasPaused = pause != null;
         MirrorImage settings = image.mirrors().get(mirror);
         long bytesPerSecond = settings == null ? 0 : settings.throttle();
         throttle.advance(bytesPerSecond, actor.nowMs());
@@ -155,6 +156,9 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
                         .map(broker -> "the disk of broker " + broker + " is fuller than barnabas.balance.disk-limit")
                         .orElse(null);
         gotRecordsSinceTick = false;
+        if (pause != null && !wasPaused) {
+            partitions.values().forEach(PartitionCopier::fetchAgain);
+        }
         if (wasHeldBack) {
             partitions.values().forEach(PartitionCopier::onHeldBack);
             source.resume();
@@ -298,6 +302,11 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
     @Override
     public Uuid requiredTopicId(TopicPartition partition) {
         return copier(partition).sourceId();
+    }
+
+    @Override
+    public boolean waitsForBacklog() {
+        return true;
     }
 
     @Override

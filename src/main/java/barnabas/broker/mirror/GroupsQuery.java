@@ -25,11 +25,15 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.Topic;
+import org.jspecify.annotations.Nullable;
 
 /** Asks a source for the offsets that its groups have in some topics (rules Y15, Y16). Used for one query. */
 final class GroupsQuery {
@@ -37,6 +41,8 @@ final class GroupsQuery {
 
     /** Nobody has this group. It is allowed only if all groups are. */
     private static final String ANY_GROUP = "barnabas-mirror-permission-check";
+
+    private static final int NO_COORDINATOR = -1;
 
     private final Admin admin;
     private final Predicate<String> topics;
@@ -55,9 +61,7 @@ final class GroupsQuery {
     CompletionStage<SourceGroups> run(boolean checksPermission) {
         CompletionStage<Boolean> mayHideGroups =
                 checksPermission ? isAnyGroupDenied() : CompletableFuture.completedFuture(false);
-        return admin.listGroups()
-                .all()
-                .toCompletionStage()
+        return listGroups()
                 .thenCompose(this::readOffsets)
                 .thenCombine(
                         mayHideGroups,
@@ -69,14 +73,49 @@ final class GroupsQuery {
                                 mayHide));
     }
 
+    /** Each broker lists only the groups that it coordinates at that moment, so the others are left out without an error. */
+    private CompletionStage<Collection<GroupListing>> listGroups() {
+        return coordinators()
+                .thenCompose(before -> admin.listGroups()
+                        .all()
+                        .toCompletionStage()
+                        .thenCompose(listed -> coordinators().thenApply(after -> {
+                            if (before.contains(NO_COORDINATOR) || !before.equals(after)) {
+                                failures.add("the source may not have listed all groups, because a partition of its "
+                                        + Topic.GROUP_METADATA_TOPIC_NAME + " has no leader, or has got another one");
+                            }
+                            return listed;
+                        })));
+    }
+
+    /** The leader of each partition with groups. Empty if the source has no groups, or does not show these partitions. */
+    private CompletionStage<List<Integer>> coordinators() {
+        return describeGroupsTopic()
+                .thenApply(topics -> topics.values().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .map(partition -> partition.leader() == null
+                                ? NO_COORDINATOR
+                                : partition.leader().id())
+                        .toList())
+                .exceptionallyCompose(failure -> switch (Stages.cause(failure)) {
+                    case AuthorizationException _, UnknownTopicOrPartitionException _ ->
+                        CompletableFuture.completedFuture(List.of());
+                    default -> CompletableFuture.failedFuture(failure);
+                });
+    }
+
+    private CompletionStage<Map<String, TopicDescription>> describeGroupsTopic() {
+        return admin.describeTopics(List.of(Topic.GROUP_METADATA_TOPIC_NAME))
+                .allTopicNames()
+                .toCompletionStage();
+    }
+
     /**
      * A list of groups silently leaves out those that the mirror may not describe. A source that has never had a group is not
      * asked, because it would create its topic for offsets.
      */
     private CompletionStage<Boolean> isAnyGroupDenied() {
-        return admin.describeTopics(List.of(Topic.GROUP_METADATA_TOPIC_NAME))
-                .allTopicNames()
-                .toCompletionStage()
+        return describeGroupsTopic()
                 .exceptionallyCompose(failure -> Stages.cause(failure) instanceof AuthorizationException
                         ? CompletableFuture.completedFuture(Map.of())
                         : CompletableFuture.failedFuture(new IllegalStateException("the source has no groups")))
@@ -111,10 +150,17 @@ final class GroupsQuery {
     }
 
     /** Apache Kafka stores a start offset only with the next acknowledgement, but its lag counts all finished records. */
-    private static SourceGroup.Offset startOf(SharePartitionOffsetInfo info) {
+    private static SourceGroup.Offset startOf(@Nullable SharePartitionOffsetInfo info) {
+        if (info == null || info.startOffset() < 0) {
+            return SourceGroup.Offset.START;
+        }
         return info.lag().equals(Optional.of(0L))
                 ? SourceGroup.Offset.END
                 : new SourceGroup.Offset(info.startOffset(), "");
+    }
+
+    private static SourceGroup.@Nullable Offset committed(@Nullable OffsetAndMetadata at) {
+        return at == null || at.offset() < 0 ? null : new SourceGroup.Offset(at.offset(), at.metadata());
     }
 
     private static boolean isShareGroup(GroupListing group) {
@@ -133,17 +179,16 @@ final class GroupsQuery {
             ListConsumerGroupOffsetsResult result, GroupListing group) {
         return result.partitionsToOffsetAndMetadata(group.groupId())
                 .toCompletionStage()
-                .thenApply(offsets -> inTopics(offsets, at -> new SourceGroup.Offset(at.offset(), at.metadata())));
+                .thenApply(offsets -> inTopics(offsets, GroupsQuery::committed));
     }
 
     private <T> Map<TopicPartition, SourceGroup.Offset> inTopics(
-            Map<org.apache.kafka.common.TopicPartition, T> all, Function<T, SourceGroup.Offset> offset) {
+            Map<org.apache.kafka.common.TopicPartition, T> all, Function<T, SourceGroup.@Nullable Offset> offset) {
         Map<TopicPartition, SourceGroup.Offset> offsets = new HashMap<>();
         all.forEach((partition, value) -> {
-            if (value != null
-                    && topics.test(partition.topic())
-                    && offset.apply(value).offset() >= 0) {
-                offsets.put(new TopicPartition(partition.topic(), partition.partition()), offset.apply(value));
+            SourceGroup.Offset at = offset.apply(value);
+            if (at != null && topics.test(partition.topic())) {
+                offsets.put(new TopicPartition(partition.topic(), partition.partition()), at);
             }
         });
         return offsets;

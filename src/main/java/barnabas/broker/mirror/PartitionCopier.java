@@ -35,6 +35,9 @@ final class PartitionCopier {
     /** Several times as long as a fetch waits for records. */
     private static final long SILENCE_MAX_MS = 3_000;
 
+    /** A broker of the source with old metadata needs a moment to learn better. */
+    private static final long FAILURE_PAUSE_MS = 1_000;
+
     private static final long NOT_OUT_OF_RANGE = -1;
 
     private final PartitionId id;
@@ -58,6 +61,10 @@ final class PartitionCopier {
 
     private long notBeforeMs = Long.MIN_VALUE;
     private long refusedOffset = NOT_OUT_OF_RANGE;
+
+    /** Whether the source is asked for its end, because its start does not explain {@link #refusedOffset}. */
+    private boolean isAskingEnd;
+
     private long failedAtEnd = -1;
     private int failures;
     private @Nullable String stop;
@@ -156,7 +163,8 @@ final class PartitionCopier {
         CopyPlan current = Objects.requireNonNull(plan);
         respondedMs = loop.nowMs();
         lastError = null;
-        CopyPlan.Step step = current.onResponse(response.batches(), response.logStart(), response.highWatermark());
+        CopyPlan.Step step = current.onResponse(
+                response.session(), response.batches(), response.logStart(), response.highWatermark());
         if (current.isCopying()) {
             copiedMs = respondedMs;
             lag.onResponse(response.sentMs(), respondedMs, response.logStart(), response.highWatermark());
@@ -220,25 +228,40 @@ final class PartitionCopier {
                         + corrupt.getMessage());
             case OffsetOutOfRangeException _ -> {
                 refusedOffset = failure.offset();
+                isAskingEnd = false;
                 nextStart = new Start.AtTime(Locator.EARLIEST);
                 onTick();
             }
-            case null, default -> {
-                lastError = failure.message();
-                notBeforeMs = loop.nowMs() + SourceFiles.PAUSE_MAX.toMillis();
-                fetchAgain();
-            }
+            case null, default -> fetchAgainLater(failure.message());
         }
     }
 
-    /** The fetcher knows the offset at which it begins. */
+    private void fetchAgainLater(String reason) {
+        lastError = reason;
+        notBeforeMs = loop.nowMs() + SourceFiles.PAUSE_MAX.toMillis();
+        fetchAgain();
+    }
+
+    /** The fetcher knows the offset at which it begins. After a refused offset, that is the source's start or its end. */
     void onLocated(long offset) {
-        if (plan != null && refusedOffset != NOT_OUT_OF_RANGE) {
+        if (plan == null || refusedOffset == NOT_OUT_OF_RANGE) {
+            return;
+        }
+        if (isAskingEnd) {
             String loss = plan.onOutOfRange(refusedOffset, offset);
-            refusedOffset = NOT_OUT_OF_RANGE;
-            if (loss != null) {
+            if (loss == null) {
+                fetchAgainLater(
+                        "it refuses the offset " + refusedOffset + " as out of range, although it has that offset");
+            } else {
                 stopIfRepeated(loss);
             }
+        } else if (offset > refusedOffset) {
+            refusedOffset = NOT_OUT_OF_RANGE; // rule Y11
+        } else {
+            isAskingEnd = true;
+            source.unassign(atSource);
+            nextStart = new Start.AtTime(Locator.LATEST);
+            onTick();
         }
     }
 
@@ -252,8 +275,8 @@ final class PartitionCopier {
         failures = end == failedAtEnd ? failures + 1 : 1;
         failedAtEnd = end;
         if (failures < CopyPlan.FAILURES_MAX) {
+            notBeforeMs = loop.nowMs() + FAILURE_PAUSE_MS;
             fetchAgain();
-            onTick();
         } else {
             stopFor(reason);
         }
@@ -277,10 +300,11 @@ final class PartitionCopier {
     CopyStatus status() {
         lag.onCommitted(target.highWatermark(), loop.nowMs());
         long timestamp = plan == null ? BatchHeader.NO_TIMESTAMP : plan.lastTimestamp();
-        return lag.status(
+        CopyStatus status = lag.status(
                 waitsFor(),
                 loop.nowMs(),
                 timestamp < 0 ? -1 : Math.max(0, parts.clock().millis() - timestamp));
+        return plan != null && plan.isCopying() && lastError == null ? status : status.notCompared();
     }
 
     /** Why nothing is copied now; null while something can be. */

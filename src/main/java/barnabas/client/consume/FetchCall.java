@@ -4,6 +4,7 @@ import barnabas.client.net.Metadata;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -59,16 +60,21 @@ final class FetchCall {
     }
 
     FetchRequestData request(ConsumeOptions options, int maxWaitMs, int maxBytes) {
-        Map<String, FetchTopic> topics = new LinkedHashMap<>();
-        parts.forEach((partition, part) -> topics.computeIfAbsent(
-                        partition.topic(),
-                        name -> new FetchTopic().setTopic(name).setTopicId(ids.getOrDefault(name, Uuid.ZERO_UUID)))
-                .partitions()
-                .add(new FetchPartition()
-                        .setPartition(partition.partition())
-                        .setCurrentLeaderEpoch(part.fetch().readsFromReplica() ? -1 : part.leaderEpoch())
-                        .setFetchOffset(part.offset())
-                        .setPartitionMaxBytes(part.bytes())));
+        // A full response has only the first partitions of the request, so only neighbours share their topic's entry.
+        List<FetchTopic> topics = new ArrayList<>();
+        parts.forEach((partition, part) -> {
+            String name = partition.topic();
+            if (topics.isEmpty() || !topics.getLast().topic().equals(name)) {
+                topics.add(new FetchTopic().setTopic(name).setTopicId(ids.getOrDefault(name, Uuid.ZERO_UUID)));
+            }
+            topics.getLast()
+                    .partitions()
+                    .add(new FetchPartition()
+                            .setPartition(partition.partition())
+                            .setCurrentLeaderEpoch(part.fetch().readsFromReplica() ? -1 : part.leaderEpoch())
+                            .setFetchOffset(part.offset())
+                            .setPartitionMaxBytes(part.bytes()));
+        });
         return new FetchRequestData()
                 .setMaxWaitMs(maxWaitMs)
                 .setMinBytes(options.minBytes())
@@ -76,7 +82,7 @@ final class FetchCall {
                 .setIsolationLevel((byte) (options.readCommitted() ? 1 : 0))
                 .setSessionEpoch(NO_SESSION_EPOCH)
                 .setRackId(options.rack())
-                .setTopics(new ArrayList<>(topics.values()));
+                .setTopics(topics);
     }
 
     /** Calls the visitor with the result of each partition, or with null if the response does not contain it. */

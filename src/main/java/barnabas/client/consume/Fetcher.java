@@ -62,6 +62,14 @@ public final class Fetcher {
             return null;
         }
 
+        /**
+         * Whether each fetch of a partition that is behind may wait. Apache Kafka 3.7 gives up a read from its tiered storage
+         * when the fetch's time is over.
+         */
+        default boolean waitsForBacklog() {
+            return false;
+        }
+
         /** A further limit for the next response. With 0, nothing is fetched until {@link #planSoon}. */
         default int responseBytesMax() {
             return Integer.MAX_VALUE;
@@ -73,8 +81,9 @@ public final class Fetcher {
      *
      * @param batches those of the chunk, unread. The last one can be incomplete
      * @param sentMs when the request was sent, by {@link Loop#nowMs}
+     * @param session is the same as that of an earlier response only if the same process of a broker has sent both
      */
-    public record Response(ByteBuffer batches, long logStart, long highWatermark, long sentMs) {}
+    public record Response(ByteBuffer batches, long logStart, long highWatermark, long sentMs, long session) {}
 
     /** The first version of Fetch that names topics by their ids (KIP-516). */
     public static final int TOPIC_IDS_SINCE = 13;
@@ -241,12 +250,19 @@ public final class Fetcher {
         if (bothFree && ready.size() > 1 && ready.stream().allMatch(PartitionFetch::isBehind)) {
             // The broker reads for one half while the other half's response is on its way.
             send(longPoll, options.maxWaitMs(), ready.subList(0, ready.size() / 2), buffer, now);
-            send(immediate, 0, ready.subList(ready.size() / 2, ready.size()), buffer, now);
+            send(immediate, quickWaitMs(ready), ready.subList(ready.size() / 2, ready.size()), buffer, now);
         } else if (!fetching.contains(longPoll)) {
             send(longPoll, options.maxWaitMs(), ready, buffer, now);
         } else if (!fetching.contains(immediate)) {
-            send(immediate, 0, ready, buffer, now);
+            send(immediate, quickWaitMs(ready), ready, buffer, now);
         }
+    }
+
+    /** A broker that has the records on its disk responds at once all the same. */
+    private int quickWaitMs(List<PartitionFetch> ready) {
+        return listener.waitsForBacklog() && ready.stream().anyMatch(PartitionFetch::isBehind)
+                ? options.maxWaitMs()
+                : 0;
     }
 
     private void send(ChannelKey key, int maxWaitMs, List<PartitionFetch> ready, int buffer, long now) {
@@ -303,6 +319,10 @@ public final class Fetcher {
                 fail(part.fetch(), "the broker does not fetch by topic id, as Apache Kafka does since 3.1", null);
             } else if (response.errorCode() != Errors.NONE.code()) {
                 part.fetch().pauseUntil(loop.nowMs() + retryMs);
+            } else if (result == null && response.throttleTimeMs() > 0) {
+                // Apache Kafka leaves out all partitions while a quota holds the client back.
+                part.fetch().pauseUntil(loop.nowMs() + retryMs);
+                listener.onDelayed(part.fetch().partition(), "a quota holds back the client's fetches");
             } else if (result == null) {
                 onError(part, Errors.UNKNOWN_TOPIC_OR_PARTITION, response, null);
             } else if (result.errorCode() != Errors.NONE.code()) {
@@ -332,11 +352,19 @@ public final class Fetcher {
         }
         if (last[0] != null) {
             addChunk(part, result, bytes.duplicate(), last[0]);
+        } else if (listener.waitsForBacklog() && part.offset() < result.highWatermark()) {
+            fetch.markBehind();
         } else if (key.lane() == Lane.QUICK) {
             fetch.pauseQuickFetchesUntil(loop.nowMs() + QUICK_PAUSE_MS);
         }
         listener.onResponse(
-                fetch.partition(), new Response(bytes, result.logStartOffset(), result.highWatermark(), part.sentMs()));
+                fetch.partition(),
+                new Response(
+                        bytes, result.logStartOffset(), result.highWatermark(), part.sentMs(), session(key.nodeId())));
+    }
+
+    private long session(int node) {
+        return ((long) node << Integer.SIZE) + brokers.closings(node, Lane.DATA) + brokers.closings(node, Lane.QUICK);
     }
 
     private void addChunk(FetchCall.Part part, PartitionData result, ByteBuffer bytes, BatchHeader last) {

@@ -172,6 +172,11 @@ final class PartitionFetch {
         lastEpoch = epoch;
     }
 
+    /** The broker has records at the offset, but has returned none. */
+    void markBehind() {
+        behind = true;
+    }
+
     /** Whether the broker had more records after the last fetched chunk. */
     boolean isBehind() {
         return behind;

@@ -76,6 +76,7 @@ public final class Brokers {
     private final Map<ChannelKey, Channel> channels = new HashMap<>();
     private final Map<ChannelKey, Backoff> reconnects = new HashMap<>();
     private final Map<ChannelKey, Long> reconnectAtMs = new HashMap<>();
+    private final Map<ChannelKey, Integer> closings = new HashMap<>();
     private final Set<String> topics = new HashSet<>();
     private final Backoff metadataRetries;
     private final StallTimer stalls;
@@ -217,6 +218,11 @@ public final class Brokers {
         return channels.get(new ChannelKey(nodeId, lane));
     }
 
+    /** How many connections of this lane to this broker have ended so far. */
+    public int closings(int nodeId, Lane lane) {
+        return closings.getOrDefault(new ChannelKey(nodeId, lane), 0);
+    }
+
     /** Closes all connections. Every request without a response fails. */
     public void close() {
         closed = true;
@@ -260,6 +266,7 @@ public final class Brokers {
     private void onClosed(ChannelKey key, Channel gone, String reason) {
         lastFailure = "broker=" + gone + ": " + reason;
         channels.remove(key, gone);
+        closings.merge(key, 1, Integer::sum);
         if (!closed) {
             Backoff backoff = reconnects.computeIfAbsent(key, any -> options.newReconnectBackoff());
             reconnectAtMs.put(key, loop.nowMs() + backoff.next().toMillis());

@@ -50,6 +50,7 @@ class FetcherTest {
     private final Fetcher fetcher = fetcher(ConsumeOptions.Reset.EARLIEST);
     private int leader = 1;
     private int epoch = 5;
+    private boolean waitsForBacklog;
 
     private Fetcher fetcher(ConsumeOptions.Reset reset) {
         return new Fetcher(
@@ -74,6 +75,11 @@ class FetcherTest {
                 new Fetcher.Listener() {
                     @Override
                     public void onLocated(TopicPartition partition) {}
+
+                    @Override
+                    public boolean waitsForBacklog() {
+                        return waitsForBacklog;
+                    }
 
                     @Override
                     public void onFetched(TopicPartition partition) {
@@ -154,6 +160,64 @@ class FetcherTest {
         fetch.answer(full);
         loop.settle();
         assertThat(first(fake.next()).partition()).isEqualTo(1 - served);
+    }
+
+    @Test
+    void aBusyPartitionDoesNotStayAheadOfAnotherTopicBesideAQuietOne() {
+        Uuid otherId = new Uuid(3, 4);
+        MetadataResponseData both = metadata();
+        both.topics()
+                .add(both.topics().find("orders").duplicate().setName("bills").setTopicId(otherId));
+        fake.script(ApiKeys.METADATA, (port, asked) -> both);
+        for (TopicPartition partition : List.of(ZERO, ONE, new TopicPartition("bills", 0))) {
+            fetcher.assign(Map.of(partition, at(0)));
+        }
+        loop.settle();
+        FetchResponseData full = answer(0, Errors.NONE, ByteBuffer.allocate(0));
+        full.responses().addAll(answer(1, Errors.NONE, batch(0, 10)).responses());
+        FetchableTopicResponse bills =
+                answer(0, Errors.NONE, ByteBuffer.allocate(0)).responses().getFirst();
+        full.responses().add(bills.setTopic("bills").setTopicId(otherId));
+
+        fake.next().answer(full);
+        loop.settle();
+
+        assertThat(((FetchRequestData) fake.next().body()).topics())
+                .extracting(topic ->
+                        topic.topicId() + "-" + topic.partitions().getFirst().partition())
+                .containsExactly(ID + "-0", otherId + "-0", ID + "-1");
+    }
+
+    @Test
+    void aPartitionThatAQuotaLeavesOutIsNotTakenForMissing() {
+        fetcher.assign(Map.of(ZERO, at(0)));
+        loop.settle();
+
+        for (int second = 0; second < 5; second++) {
+            fake.next().answer(new FetchResponseData().setThrottleTimeMs(1000));
+            loop.settle();
+            loop.pass(Duration.ofSeconds(1));
+        }
+
+        assertThat(heard).isEmpty();
+        assertThat(said(fake.next())).isEqualTo("9001 {0=0} wait=500");
+    }
+
+    @Test
+    void aMirrorGivesEachFetchOfABacklogTimeForARemoteRead() {
+        waitsForBacklog = true;
+        fetcher.assign(Map.of(ZERO, at(100)));
+        loop.settle();
+        assertThat(said(fake.next())).isEqualTo("9001 {0=100} wait=500");
+        fetcher.assign(Map.of(ONE, at(0)));
+        loop.settle();
+        Asked first = fake.next();
+        assertThat(said(first)).isEqualTo("9001 {1=0} wait=0");
+
+        first.answer(answer(1, Errors.NONE, ByteBuffer.allocate(0)));
+        loop.settle();
+
+        assertThat(said(fake.next())).isEqualTo("9001 {1=0} wait=500");
     }
 
     @Test

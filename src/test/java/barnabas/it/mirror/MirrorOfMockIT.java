@@ -8,6 +8,7 @@ import barnabas.cli.CommandRun;
 import barnabas.client.consume.Fetcher;
 import barnabas.it.cluster.Cluster;
 import barnabas.management.mirrors.MirrorViews;
+import barnabas.mirror.CopyPlan;
 import barnabas.records.BatchFields;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MirrorOfMockIT {
+    private static final String GROUPS = "__consumer_offsets";
     private static final long HIGH = (1L << 33) + 5;
 
     private final Cluster cluster = Cluster.barnabas(1, "-Xmx256m", List.of("log.retention-check-interval = 200ms"));
@@ -171,6 +173,68 @@ class MirrorOfMockIT {
         assertThat(promotion.err())
                 .contains("The topics are promoted, but the offsets 1 to 2 of late-0 have reached the source");
         assertThat(promotion.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void aSourceThatIsRestoredWhileItsConnectionIsLostStopsThePartition() throws Exception {
+        ByteBuffer old = batch(0, "old");
+        TestMirror mirror = mirrorOf("restored", 0, old, batch(1, "lost"));
+        mirror.awaitEnds("restored", List.of(2L));
+
+        source.put("restored", 1, 0, List.of(old, batch(1, "new")));
+        source.disconnect();
+
+        assertThat(mirror.run("promote", "--timeout 2s").exitCode()).isEqualTo(1);
+        source.put("restored", 1, 0, List.of(old, batch(1, "new"), batch(2, "newer")));
+        mirror.awaitState("restored", MirrorViews.STOPPED, "the source has replaced records");
+        assertThat(records("restored")).containsExactly("0=old", "1=lost");
+    }
+
+    @Test
+    void aSourceThatIsRestoredDuringAPauseStopsThePartition() throws Exception {
+        TestMirror mirror = mirrorOf("paused", 0, batch(0, "lost"));
+        mirror.awaitEnds("paused", List.of(1L));
+        mirror.run("set", "--throttle 0").succeeded();
+        mirror.awaitState("paused", MirrorViews.WAITING, "paused");
+
+        source.put("paused", 1, 0, List.of(batch(0, "new"), batch(1, "newer")));
+        mirror.run("set", "--throttle none").succeeded();
+
+        mirror.awaitState("paused", MirrorViews.STOPPED, "the source has replaced records");
+        assertThat(records("paused")).containsExactly("0=lost");
+    }
+
+    @Test
+    void aSourceThatRefusesAnOffsetThatItHasIsAskedAgain() throws Exception {
+        source.refuseFetches("tiered", CopyPlan.FAILURES_MAX);
+
+        mirrorOf("tiered", 0, batch(0, "remote")).awaitEnds("tiered", List.of(1L));
+    }
+
+    @Test
+    void aSourceThatEndsBeforeTheCopyStopsThePartition() throws Exception {
+        ByteBuffer kept = batch(0, "kept");
+        TestMirror mirror = mirrorOf("shorter", 0, kept, batch(1, "lost"), batch(2, "lost"));
+        mirror.awaitEnds("shorter", List.of(3L));
+
+        source.put("shorter", 1, 0, List.of(kept));
+
+        mirror.awaitState("shorter", MirrorViews.STOPPED, "the source ends before offset 3");
+    }
+
+    @Test
+    void aPromotionWaitsWhileTheSourceLacksACoordinator() throws Exception {
+        TestMirror mirror = mirrorOf("grouped", 0, batch(0, "read"));
+        mirror.awaitEnds("grouped", List.of(1L));
+        source.put(GROUPS, 1, 0, List.of());
+        source.loseLeader(GROUPS);
+        try {
+            assertThat(mirror.run("promote", "--dry-run").succeeded()).contains("may not have listed all groups");
+        } finally {
+            source.remove(GROUPS);
+        }
+
+        mirror.run("promote", "").succeeded();
     }
 
     @Test

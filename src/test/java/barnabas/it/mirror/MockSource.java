@@ -20,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -60,6 +61,8 @@ public final class MockSource implements AutoCloseable {
     private final Map<String, Topic> topics = new ConcurrentHashMap<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final int fetchVersion;
+    private final Set<String> leaderless = ConcurrentHashMap.newKeySet();
+    private final Map<String, AtomicInteger> refusals = new ConcurrentHashMap<>();
     private volatile Runnable afterListOffsets = () -> {};
 
     /** @param fetchVersion the newest version of Fetch that it knows */
@@ -81,6 +84,26 @@ public final class MockSource implements AutoCloseable {
                         : BatchHeader.read(batch, 0).lastOffset(),
                 batch));
         topics.put(name, new Topic(new Uuid(7, name.hashCode()), partitions, start, byLastOffset));
+    }
+
+    /** Ends all connections, as a restart does. */
+    void disconnect() throws IOException {
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+    }
+
+    void loseLeader(String topic) {
+        leaderless.add(topic);
+    }
+
+    void remove(String topic) {
+        topics.remove(topic);
+    }
+
+    /** The next fetches of this topic get OFFSET_OUT_OF_RANGE, whatever their offset. */
+    void refuseFetches(String topic, int count) {
+        refusals.put(topic, new AtomicInteger(count));
     }
 
     /** Runs when the source has read its offsets for a response. */
@@ -202,7 +225,7 @@ public final class MockSource implements AutoCloseable {
                                 .setPartitions(IntStream.range(0, topic.partitions())
                                         .mapToObj(index -> new MetadataResponseData.MetadataResponsePartition()
                                                 .setPartitionIndex(index)
-                                                .setLeaderId(NODE)
+                                                .setLeaderId(leaderless.contains(name) ? -1 : NODE)
                                                 .setLeaderEpoch(0))
                                         .toList()));
             }
@@ -214,15 +237,17 @@ public final class MockSource implements AutoCloseable {
         Thread.sleep(Math.min(request.maxWaitMs(), FETCH_WAIT_MS));
         FetchResponseData response = new FetchResponseData();
         for (FetchRequestData.FetchTopic asked : request.topics()) {
-            Topic topic = topics.values().stream()
-                    .filter(each -> each.id().equals(asked.topicId()))
+            String name = topics.keySet().stream()
+                    .filter(each -> topics.get(each).id().equals(asked.topicId()))
                     .findFirst()
                     .orElseThrow();
+            Topic topic = topics.get(name);
+            boolean refuses = refusals.getOrDefault(name, new AtomicInteger()).getAndDecrement() > 0;
             response.responses()
                     .add(new FetchResponseData.FetchableTopicResponse()
                             .setTopicId(topic.id())
                             .setPartitions(asked.partitions().stream()
-                                    .map(partition -> read(topic, partition.fetchOffset())
+                                    .map(partition -> read(topic, refuses ? -1 : partition.fetchOffset())
                                             .setPartitionIndex(partition.partition()))
                                     .toList()));
         }
@@ -265,8 +290,6 @@ public final class MockSource implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
-        for (Socket socket : sockets) {
-            socket.close();
-        }
+        disconnect();
     }
 }

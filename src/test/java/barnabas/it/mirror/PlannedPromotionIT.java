@@ -12,14 +12,20 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -101,6 +107,53 @@ class PlannedPromotionIT {
 
         assertThat(readRest("tried")).containsExactly(8L, 9L);
         assertThat(mirror.run("promote", "").succeeded()).contains("were promoted before");
+    }
+
+    @Test
+    void aQueueGetsTheJobsOfAQuietAndOfAnAddedPartition() throws Exception {
+        source.createTopic("jobs", 2, Map.of());
+        try (ShareConsumer<byte[], byte[]> worker = source.clients().shareConsumer(Map.of("group.id", "jobs"));
+                Producer<byte[], byte[]> producer = source.clients().producer(Map.of())) {
+            worker.subscribe(List.of("jobs"));
+            // The group begins at the end, so it takes a job that comes after its first fetch.
+            await().pollInSameThread().until(() -> {
+                producer.send(new ProducerRecord<>("jobs", 0, null, new byte[1]))
+                        .get();
+                return !worker.poll(Duration.ofSeconds(1)).isEmpty();
+            });
+            worker.commitSync();
+        }
+        source.admin()
+                .createPartitions(Map.of("jobs", NewPartitions.increaseTo(3)))
+                .all()
+                .get();
+        source.awaitInSync("jobs", Duration.ofMinutes(1));
+        await().until(() -> source.describe("jobs").partitions().size() == 3);
+        Sources.write(source, "jobs", 3, Map.of());
+        TestMirror mirror = TestMirror.create(cluster, "jobs", source.bootstrap(), "jobs");
+        mirror.awaitLevel(source, "jobs");
+
+        mirror.run("promote", "").succeeded();
+
+        // Apache Kafka delivers the jobs of the quiet partition only if it still knows where the group has begun.
+        Set<String> here = awaitJobs(cluster, 9);
+        assertThat(here).containsAll(awaitJobs(source, 6));
+    }
+
+    private static Set<String> awaitJobs(Cluster on, int count) {
+        Set<String> jobs = new HashSet<>();
+        try (ShareConsumer<byte[], byte[]> worker = on.clients().shareConsumer(Map.of("group.id", "jobs"))) {
+            worker.subscribe(List.of("jobs"));
+            await().pollInSameThread().untilAsserted(() -> {
+                for (ConsumerRecord<byte[], byte[]> job : worker.poll(Duration.ofMillis(100))) {
+                    if (job.key() != null) {
+                        jobs.add(job.partition() + "@" + job.offset());
+                    }
+                }
+                assertThat(jobs).hasSizeGreaterThanOrEqualTo(count);
+            });
+        }
+        return jobs;
     }
 
     private List<Long> readRest(String topic) {

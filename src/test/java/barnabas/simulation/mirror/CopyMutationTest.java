@@ -25,6 +25,7 @@ class CopyMutationTest {
         Y8_WRITES_NO_FILLERS(CopyPlan.class, "void fill(", "planned.addAll(Fillers.between(end, to));", ""),
         Y8_COPIES_CONTROL_BATCHES(CopyPlan.class, "String add(", "header.isRaftControl()", "false"),
         Y12_FETCHES_NO_BATCH_TWICE(CopyPlan.class, "long beginFetching(", "phase = last", "last = null; phase = last"),
+        Y12_TRUSTS_A_NEW_CONNECTION(CopyPlan.class, "Step onResponse(", "ofSession != session", "false"),
         Y12_COMPARES_ONLY_OFFSETS(CopyPlan.class, "boolean isSame(", "ours.crc() == theirs.crc()", "true"),
         Y18_KEEPS_THE_PRODUCERS(ProducerStates.class, "void forgetAll(", "producers.clear();", ""),
         Y15_COPIES_AN_OFFSET_ABOVE_OUR_END(

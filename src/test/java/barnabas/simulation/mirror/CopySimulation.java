@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
- * Copies a {@link SourceLog} with the real {@link CopyPlan}, while leaders change and responses are damaged. Then it promotes
+ * Copies a {@link SourceLog} with the real {@link CopyPlan}, while leaders change, responses are damaged and the source is restored. Then it promotes
  * the copy with the real {@link ProducerStates}.
  */
 public final class CopySimulation {
@@ -30,6 +30,7 @@ public final class CopySimulation {
     private final List<ByteBuffer> log = new ArrayList<>();
     private CopyPlan plan;
     private long position;
+    private long session;
     private int damagedResponses;
     private boolean hasDiverged;
     private String stop;
@@ -76,16 +77,28 @@ public final class CopySimulation {
             source.compact();
         } else if (dice < 89) {
             source.deleteRecords();
+        } else if (dice < 92) {
+            loseConnection();
         } else {
             changeLeader();
         }
     }
 
+    /** A source that is restored from a backup uses its epochs again, so the fetcher notices nothing. */
+    private void loseConnection() {
+        session++;
+        hasDiverged = random.nextInt(20) == 0 && losesLastCopiedBatch();
+    }
+
+    private boolean losesLastCopiedBatch() {
+        BatchHeader last = last();
+        return last != null && !last.isFiller() && source.truncate(last.baseOffset());
+    }
+
     /** Within one leadership, the fetcher notices a truncation by the source's epochs. So it happens between two. */
     private void changeLeader() {
         log.subList(Math.max(0, log.size() - random.nextInt(3)), log.size()).clear();
-        BatchHeader last = last();
-        hasDiverged = last != null && !last.isFiller() && random.nextInt(15) == 0 && source.truncate(last.baseOffset());
+        hasDiverged = random.nextInt(15) == 0 && losesLastCopiedBatch();
         elect();
     }
 
@@ -107,7 +120,7 @@ public final class CopySimulation {
             return;
         }
         if (position < source.start() || position > source.end()) {
-            stop = plan.onOutOfRange(position, source.start());
+            stop = position < source.start() ? null : plan.onOutOfRange(position, source.end());
             position = source.start();
             return;
         }
@@ -117,7 +130,7 @@ public final class CopySimulation {
             damagedResponses++;
             response.put(response.limit() - 1, (byte) 0x55);
         }
-        CopyPlan.Step step = plan.onResponse(response, source.start(), source.end());
+        CopyPlan.Step step = plan.onResponse(session, response, source.start(), source.end());
         if (step.append() != null) {
             assertThat(hasDiverged)
                     .as("YI1: a change of the copy after the source was truncated")
