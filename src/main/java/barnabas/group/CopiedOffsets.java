@@ -25,6 +25,9 @@ public final class CopiedOffsets {
     /** The answer if it keeps a higher one, as a group does that has moved here early. */
     public static final Errors OWN_OFFSET_IS_HIGHER = Errors.OFFSET_OUT_OF_RANGE;
 
+    /** As the metadata of a start offset, which has none of its own: it is a guess, and replaces no earlier copy. */
+    public static final String ONLY_IF_MISSING = "only-if-missing";
+
     /** The mark of a committed offset. The source's leader epoch would look like a truncation here (rule C3). */
     private static final int LEADER_EPOCH = -2;
 
@@ -139,7 +142,8 @@ public final class CopiedOffsets {
         for (CopiedOffset copied : request.offsets()) {
             TopicIdPartition partition = new TopicIdPartition(copied.topicId(), copied.partition());
             ShareState present = group.shares.latest(partition);
-            if (present == null || (present.token() == TOKEN && present.startOffset() != copied.offset())) {
+            boolean isGuess = copied.metadata().equals(ONLY_IF_MISSING);
+            if (present == null || (present.token() == TOKEN && !isGuess && present.startOffset() != copied.offset())) {
                 records.addAll(group.shares.records(partition, ShareState.at(copied.offset(), TOKEN)));
             }
         }

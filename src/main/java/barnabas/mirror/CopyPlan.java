@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * any       --a wrong CRC, or {@link #beginFetching}--> comparing
  * </pre>
  *
- * <p>There is nothing to compare if the log is empty, or ends with a filler.
+ * <p>Fillers are not compared. A leader whose log is empty or ends with one has nothing to compare until it copies a batch.
  */
 public final class CopyPlan {
     /** Fillers up to here take 65,536 batches. */
@@ -59,7 +59,7 @@ public final class CopyPlan {
     private Phase phase = Phase.COPYING;
     private long end;
 
-    /** Null if there is nothing to compare. */
+    /** The last batch that is no filler. Null if there is nothing to compare. */
     private @Nullable BatchHeader last;
 
     /** What the source has deleted before the mirror first saw it does not count as missed. */
@@ -91,6 +91,10 @@ public final class CopyPlan {
     /** Whether the source is known to continue this log. */
     public boolean isCopying() {
         return phase == Phase.COPYING;
+    }
+
+    public boolean canCompare() {
+        return last != null;
     }
 
     /** Returns the offset of the first fetch. Call this again after each break, in which the source may have changed. */
@@ -193,7 +197,7 @@ public final class CopyPlan {
         boolean isComparing = phase == Phase.COMPARING;
         phase = Phase.COPYING;
         if (header.baseOffset() < end) {
-            return isComparing && last != null && isSame(last, header)
+            return last != null && ((isComparing && isSame(last, header)) || becameFiller(last, header))
                     ? null
                     : describe(header) + " differs from what was copied, so the source has replaced records";
         }
@@ -207,7 +211,7 @@ public final class CopyPlan {
             fill(header.baseOffset(), planned);
             planned.add(batch);
             end = header.nextOffset();
-            last = header.isFiller() ? null : header;
+            last = header.isFiller() ? last : header;
         }
         return null;
     }
@@ -216,8 +220,14 @@ public final class CopyPlan {
         if (to > end) {
             planned.addAll(Fillers.between(end, to));
             end = to;
-            last = null;
         }
+    }
+
+    /** Whether the copy has a filler for this batch, behind its last other one. */
+    private boolean becameFiller(BatchHeader ours, BatchHeader theirs) {
+        return theirs.baseOffset() >= ours.nextOffset()
+                && theirs.nextOffset() <= end
+                && (theirs.isRaftControl() || theirs.recordCount() == 0);
     }
 
     /** Compaction on either side keeps the offsets of a batch, but not its bytes. */

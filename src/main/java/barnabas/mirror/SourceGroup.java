@@ -1,6 +1,7 @@
 package barnabas.mirror;
 
 import barnabas.group.CopiedOffset;
+import barnabas.group.CopiedOffsets;
 import barnabas.group.GroupRequest;
 import barnabas.metadata.TopicImage;
 import barnabas.model.TopicPartition;
@@ -27,7 +28,7 @@ public record SourceGroup(
         public static final Offset END = new Offset(Long.MAX_VALUE, "");
 
         /** It is not known where a share group would begin, so its records come again rather than never (rule Y16). */
-        public static final Offset START = new Offset(0, "");
+        public static final Offset START = new Offset(0, CopiedOffsets.ONLY_IF_MISSING);
     }
 
     /**
@@ -51,7 +52,7 @@ public record SourceGroup(
         return new GroupRequest.CopyOffsets(name, isShareGroup, copied);
     }
 
-    /** The source lists no partition that was added after the group has last run. */
+    /** The source lists no partition that was added after the group has last run, and none that has an error now. */
     private Map<TopicPartition, Offset> ofAllPartitions(
             Map<String, TopicImage> topics, Map<TopicPartition, PartitionReport> reports) {
         Map<TopicPartition, Offset> all = new HashMap<>();
@@ -66,7 +67,7 @@ public record SourceGroup(
                     PartitionReport report = reports.get(partition);
                     // What the source has deleted before must not count as lost here (rule Q20).
                     long start = report == null ? 0 : Math.max(0, report.copy().sourceStart());
-                    all.put(partition, at.equals(Offset.START) ? new Offset(start, "") : at);
+                    all.put(partition, at.equals(Offset.START) ? new Offset(start, at.metadata()) : at);
                 }));
         return all;
     }

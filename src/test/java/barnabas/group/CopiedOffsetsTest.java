@@ -65,6 +65,20 @@ class CopiedOffsetsTest {
     }
 
     @Test
+    void aGuessedStartOffsetReplacesNoCopiedOne() {
+        copy(true, 7);
+        int written = groups.log().size();
+        CopiedOffset guess =
+                new CopiedOffset("orders", groups.topics.named("orders").id(), 0, 0, CopiedOffsets.ONLY_IF_MISSING);
+
+        groups.ask(new GroupRequest.CopyOffsets(GroupsFixture.GROUP, true, List.of(guess)));
+
+        assertThat(groups.log()).hasSize(written);
+        copy(true, 0);
+        assertThat(groups.log()).hasSizeGreaterThan(written);
+    }
+
+    @Test
     void aGroupOfTheOtherKindKeepsItsName() {
         copy(true, 7);
 

@@ -10,6 +10,7 @@ import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -91,5 +92,22 @@ class CopyPlanTest {
                 .isZero();
         assertThat(plan.onResponse(SESSION, batch(40, "c"), 30, 41).append().missedOffsets())
                 .isEqualTo(9);
+    }
+
+    @Test
+    void theBatchBeforeTheSourcesOwnEntriesIsCompared() {
+        ByteBuffer election = RecordBatches.leaderChange(6, 0, 1, 1, Set.of(1));
+        CopyPlan plan = new CopyPlan(5, null, 1000);
+        plan.onResponse(SESSION, batch(5, "a"), 0, 7);
+        plan.onResponse(SESSION, election, 0, 7);
+
+        assertThat(plan.onResponse(SESSION + 1, batch(7, "b"), 0, 8))
+                .isEqualTo(new CopyPlan.Step(null, OptionalLong.of(5), null));
+        assertThat(plan.onResponse(SESSION + 1, batch(5, "a"), 0, 8).stop()).isNull();
+        assertThat(plan.onResponse(SESSION + 1, election, 0, 8).stop()).isNull();
+
+        plan.beginFetching();
+        assertThat(plan.onResponse(SESSION + 1, batch(5, "a"), 0, 8).stop()).isNull();
+        assertThat(plan.onResponse(SESSION + 1, batch(6, "other"), 0, 8).stop()).contains("has replaced records");
     }
 }

@@ -157,7 +157,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
                         .orElse(null);
         gotRecordsSinceTick = false;
         if (pause != null && !wasPaused) {
-            partitions.values().forEach(PartitionCopier::fetchAgain);
+            partitions.values().forEach(PartitionCopier::onPaused);
         }
         if (wasHeldBack) {
             partitions.values().forEach(PartitionCopier::onHeldBack);

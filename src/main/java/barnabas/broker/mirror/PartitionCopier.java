@@ -38,6 +38,9 @@ final class PartitionCopier {
     /** A broker of the source with old metadata needs a moment to learn better. */
     private static final long FAILURE_PAUSE_MS = 1_000;
 
+    /** Failures that are further apart have had successful fetches between them. */
+    private static final long IN_A_ROW_MS = 60_000;
+
     private static final long NOT_OUT_OF_RANGE = -1;
 
     private final PartitionId id;
@@ -66,6 +69,7 @@ final class PartitionCopier {
     private boolean isAskingEnd;
 
     private long failedAtEnd = -1;
+    private long failedMs;
     private int failures;
     private @Nullable String stop;
     private @Nullable String lastError;
@@ -149,6 +153,13 @@ final class PartitionCopier {
     void fetchAgain() {
         if (plan != null) {
             fetchFrom(plan.beginFetching());
+        }
+    }
+
+    /** Without a batch to compare, the fetcher stays as it is, because it still checks the source's epochs. */
+    void onPaused() {
+        if (plan != null && plan.canCompare()) {
+            fetchAgain();
         }
     }
 
@@ -272,8 +283,9 @@ final class PartitionCopier {
     /** A stop is final, so one damaged response is not enough, and neither are the answers of two different leaders. */
     private void stopIfRepeated(String reason) {
         long end = Objects.requireNonNull(plan).end();
-        failures = end == failedAtEnd ? failures + 1 : 1;
+        failures = end == failedAtEnd && loop.nowMs() - failedMs < IN_A_ROW_MS ? failures + 1 : 1;
         failedAtEnd = end;
+        failedMs = loop.nowMs();
         if (failures < CopyPlan.FAILURES_MAX) {
             notBeforeMs = loop.nowMs() + FAILURE_PAUSE_MS;
             fetchAgain();
@@ -304,7 +316,9 @@ final class PartitionCopier {
                 waitsFor(),
                 loop.nowMs(),
                 timestamp < 0 ? -1 : Math.max(0, parts.clock().millis() - timestamp));
-        return plan != null && plan.isCopying() && lastError == null ? status : status.notCompared();
+        // While a throttle holds back all fetches, nothing shows that a connection was lost.
+        boolean isInTouch = lastError == null && loop.nowMs() - copiedMs <= SILENCE_MAX_MS;
+        return plan != null && plan.isCopying() && isInTouch ? status : status.notCompared();
     }
 
     /** Why nothing is copied now; null while something can be. */

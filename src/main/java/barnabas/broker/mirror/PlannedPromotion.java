@@ -184,6 +184,7 @@ public final class PlannedPromotion {
                                 check.offsetsBeyondReports(ends)
                                         .forEach(offsets -> failures.add(offsets
                                                 + " have reached the source meanwhile, and may be missing here"));
+                                failures.addAll(groupsNow.failures());
                                 return failures.addAll(PromotionCheck.groupsThatWentOn(groups, groupsNow));
                             });
                 });

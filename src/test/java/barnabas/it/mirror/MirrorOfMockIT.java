@@ -29,6 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** One broker copies from sources that are wrong, old or damaged, and from one with very high offsets. */
 @Tag("cluster")
+@Tag("side-by-side")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MirrorOfMockIT {
     private static final String GROUPS = "__consumer_offsets";
