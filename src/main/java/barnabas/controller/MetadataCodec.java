@@ -84,6 +84,12 @@ public final class MetadataCodec {
             Map.entry("copy-stopped", MetadataRecord.CopyStopped.class),
             Map.entry("era-begun", MetadataRecord.EraBegun.class),
             Map.entry("topics-promoted", MetadataRecord.TopicsPromoted.class),
+            Map.entry("source-contacted", MetadataRecord.SourceContacted.class),
+            Map.entry("not-copied-listed", MetadataRecord.NotCopiedListed.class),
+            Map.entry("copy-positions-seen", MetadataRecord.CopyPositionsSeen.class),
+            Map.entry("promotion-noted", MetadataRecord.PromotionNoted.class),
+            Map.entry("promoted-topics-deleted", MetadataRecord.PromotedTopicsDeleted.class),
+            Map.entry("group-settings-copied", MetadataRecord.GroupSettingsCopied.class),
             Map.entry("snapshot-begun", SnapshotBegun.class),
             Map.entry("snapshot-ended", SnapshotEnded.class));
 

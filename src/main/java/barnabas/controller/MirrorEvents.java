@@ -5,7 +5,13 @@ import barnabas.events.EventKind;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MirrorImage;
+import barnabas.metadata.Promotion;
+import barnabas.metadata.Shortfall;
+import barnabas.metadata.StoredAccount;
+import barnabas.metadata.TopicImage;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Describes the controller's changes of mirrors as events. */
@@ -15,7 +21,13 @@ final class MirrorEvents {
     private MirrorEvents() {}
 
     static List<Event> of(List<MetadataRecord> records, MetadataImage before, long nowMs) {
-        return records.stream().flatMap(record -> of(record, before, nowMs)).toList();
+        List<Event> events = new ArrayList<>();
+        MetadataImage image = before;
+        for (MetadataRecord record : records) {
+            of(record, image, nowMs).forEach(events::add);
+            image = record instanceof MetadataRecord.PromotionNoted ? image.replay(record) : image;
+        }
+        return events;
     }
 
     private static Stream<Event> of(MetadataRecord record, MetadataImage before, long nowMs) {
@@ -23,9 +35,8 @@ final class MirrorEvents {
             MirrorImage mirror = set.mirror();
             EventKind kind =
                     before.mirrors().containsKey(mirror.name()) ? EventKind.CONFIG_CHANGED : EventKind.MIRROR_CREATED;
-            // A promotion has an event for each topic.
             return mirror.promoted()
-                    ? Stream.empty()
+                    ? ofMissingTopics(mirror, before, nowMs)
                     : Stream.of(Event.of(kind, nowMs, REQUESTED)
                             .with("mirror", mirror.name())
                             .with("source", mirror.sourceClusterId()));
@@ -40,9 +51,34 @@ final class MirrorEvents {
         }
         if (record instanceof MetadataRecord.TopicsPromoted promoted) {
             return promoted.topicIds().stream()
-                    .map(topic -> Event.of(EventKind.MIRROR_PROMOTED, nowMs, REQUESTED)
-                            .at(MetadataEvents.name(before, topic)));
+                    .map(before::topic)
+                    .filter(Objects::nonNull)
+                    .map(topic -> ofPromotion(topic, before, nowMs));
         }
         return Stream.ofNullable(MetadataEvents.change(record, before, "copied by a mirror", nowMs));
+    }
+
+    private static Event ofPromotion(TopicImage topic, MetadataImage image, long nowMs) {
+        String mirror = Objects.requireNonNull(topic.origin()).mirror();
+        StoredAccount account = image.account(mirror);
+        Promotion promotion = account.promotions().get(topic.id());
+        if (promotion == null) {
+            return Event.of(EventKind.MIRROR_PROMOTED, nowMs, REQUESTED).at(topic.name());
+        }
+        Shortfall loss = Shortfall.of(account.positions(topic));
+        return Event.of(EventKind.MIRROR_PROMOTED, nowMs, loss.after(promotion))
+                .at(topic.name())
+                .with("mirror", mirror)
+                .with("forced", promotion.forced())
+                .with("lastLag", loss.hasOffsets() ? loss.offsets() : "unknown");
+    }
+
+    /** Each topic that is here has had an event of its own. */
+    private static Stream<Event> ofMissingTopics(MirrorImage mirror, MetadataImage image, long nowMs) {
+        return image.account(mirror.name()).notCopied().topics().stream()
+                .filter(problem -> problem.kind().preventsCopy())
+                .map(problem -> Event.of(EventKind.MIRROR_TOPIC_MISSED, nowMs, problem.reason())
+                        .at(problem.topic())
+                        .with("mirror", mirror.name()));
     }
 }

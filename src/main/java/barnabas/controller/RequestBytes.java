@@ -66,20 +66,31 @@ final class RequestBytes {
     }
 
     static long of(MirrorChange change) {
-        if (change instanceof MirrorChange.AddTopic add) {
-            return 4 * OBJECT_BYTES + of(add.topic());
-        }
-        if (change instanceof MirrorChange.CopySettings copy) {
-            return 2 * OBJECT_BYTES * (1 + copy.changes().size());
-        }
-        if (change instanceof MirrorChange.Promote promote) {
-            return 2 * OBJECT_BYTES
-                    + promote.topics().stream()
-                            .mapToLong(topic -> OBJECT_BYTES + topic.length())
-                            .sum();
-        }
         return 2 * OBJECT_BYTES
-                + (change instanceof MirrorChange.Stop stop ? stop.reason().length() : 0);
+                + switch (change) {
+                    case MirrorChange.AddTopic add -> 2 * OBJECT_BYTES + of(add.topic());
+                    case MirrorChange.CopySettings copy ->
+                        2 * OBJECT_BYTES * copy.changes().size();
+                    case MirrorChange.CopyGroupSettings copy ->
+                        copy.group().length() + 2 * OBJECT_BYTES * copy.wanted().size();
+                    case MirrorChange.Promote promote ->
+                        promote.topics().stream()
+                                .mapToLong(topic -> OBJECT_BYTES + topic.length())
+                                .sum();
+                    case MirrorChange.NotePositions note ->
+                        2 * OBJECT_BYTES * note.positions().size();
+                    case MirrorChange.ListNotCopied(var _, var list) ->
+                        list.topics().stream()
+                                        .mapToLong(each -> OBJECT_BYTES
+                                                + each.topic().length()
+                                                + each.reason().length())
+                                        .sum()
+                                + list.groups().stream()
+                                        .mapToLong(String::length)
+                                        .sum();
+                    case MirrorChange.Stop stop -> stop.reason().length();
+                    default -> 0;
+                };
     }
 
     static long of(BalancerMove move) {

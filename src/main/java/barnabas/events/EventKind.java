@@ -106,6 +106,10 @@ public enum EventKind {
     MIRROR_STOPPED,
     /** The source has deleted records before a mirror had copied them (rule Y11). */
     MIRROR_RECORDS_MISSED,
+    /** The source's log start has moved, so a copy deletes the same records (rule Y10). */
+    MIRROR_RECORDS_DELETED(true),
+    /** A whole mirror was promoted, and had not copied a topic that it selects (rule Y25). */
+    MIRROR_TOPIC_MISSED,
     /** A mirrored topic lacks a setting of its source, because that value is not valid here (rule Y14). */
     MIRROR_SETTING_REFUSED,
     /** A mirrored topic becomes an ordinary one (rule Y17). */

@@ -1,9 +1,11 @@
 package barnabas.format;
 
+import barnabas.records.LogRecord;
 import barnabas.schema.SchemaId;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntConsumer;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param indexes all that follows the id
  */
-record SchemaPrefix(SchemaId id, ByteBuffer indexes, ByteBuffer payload) {
+public record SchemaPrefix(SchemaId id, ByteBuffer indexes, ByteBuffer payload) {
     private static final byte WITH_ID = 0;
     private static final byte WITH_GUID = 1;
 
@@ -37,6 +39,25 @@ record SchemaPrefix(SchemaId id, ByteBuffer indexes, ByteBuffer payload) {
                     new SchemaPrefix(new SchemaId.Guid(new UUID(prefix.getLong(), prefix.getLong())), prefix, payload));
         }
         return Optional.empty();
+    }
+
+    /** Passes on the numeric ids that a record names for its key and its value. */
+    public static void forEachId(LogRecord record, IntConsumer ids) {
+        idOf(record.key(), ids);
+        idOf(record.value(), ids);
+        for (Header header : record.headers()) {
+            boolean hasId = header.key().equals(RecordDecoder.KEY_HEADER)
+                    || header.key().equals(RecordDecoder.VALUE_HEADER);
+            if (hasId && header.value() != null) {
+                idOf(ByteBuffer.wrap(header.value()), ids);
+            }
+        }
+    }
+
+    private static void idOf(@Nullable ByteBuffer data, IntConsumer ids) {
+        if (data != null && data.remaining() > Integer.BYTES && data.get(data.position()) == WITH_ID) {
+            ids.accept(data.getInt(data.position() + 1));
+        }
     }
 
     static byte[] withId(int id) {

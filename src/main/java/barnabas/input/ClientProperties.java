@@ -1,17 +1,24 @@
 package barnabas.input;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 
@@ -31,13 +38,20 @@ public final class ClientProperties {
     /** librdkafka's names, with those of kafka-clients. */
     private static final Map<String, String> RENAMED = Map.of(
             "metadata.broker.list", CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
-            "sasl.mechanisms", SaslConfigs.SASL_MECHANISM);
+            "sasl.mechanisms", SaslConfigs.SASL_MECHANISM,
+            "sasl.oauthbearer.client.id", SaslConfigs.SASL_OAUTHBEARER_CLIENT_CREDENTIALS_CLIENT_ID,
+            "sasl.oauthbearer.client.secret", SaslConfigs.SASL_OAUTHBEARER_CLIENT_CREDENTIALS_CLIENT_SECRET);
+
+    private static final String CA_LOCATION = "ssl.ca.location";
 
     /** librdkafka's PEM files, with the settings of kafka-clients that take their text. */
     private static final Map<String, String> PEM_FILES = Map.of(
-            "ssl.ca.location", SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG,
-            "ssl.certificate.location", SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG,
-            "ssl.key.location", SslConfigs.SSL_KEYSTORE_KEY_CONFIG);
+            CA_LOCATION,
+            SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG,
+            "ssl.certificate.location",
+            SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG,
+            "ssl.key.location",
+            SslConfigs.SSL_KEYSTORE_KEY_CONFIG);
 
     private ClientProperties() {}
 
@@ -67,6 +81,11 @@ public final class ClientProperties {
         for (String name : List.of(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, SaslConfigs.SASL_MECHANISM)) {
             settings.computeIfPresent(name, (any, word) -> word.strip().toUpperCase(Locale.ROOT));
         }
+        // These are librdkafka's words for no check of the host's name, and for the certificates of the system.
+        settings.computeIfPresent(
+                SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG,
+                (any, word) -> word.strip().equalsIgnoreCase("none") ? "" : word);
+        settings.remove(CA_LOCATION, "probe");
         for (Map.Entry<String, String> pem : PEM_FILES.entrySet()) {
             inlinePemFile(settings, pem.getKey(), pem.getValue());
         }
@@ -91,7 +110,12 @@ public final class ClientProperties {
         String store = text.substring(0, text.indexOf("store.") + "store.".length());
         if (file != null && !settings.containsKey(text) && !settings.containsKey(store + "location")) {
             try {
-                settings.put(text, UserFiles.text(Path.of(file.strip())));
+                Path path = Path.of(file.strip());
+                settings.put(
+                        text,
+                        location.equals(CA_LOCATION) && Files.isDirectory(path)
+                                ? certificatesIn(path)
+                                : UserFiles.text(path));
                 settings.put(store + "type", "PEM");
             } catch (IOException unreadable) {
                 throw new IOException(location + ": " + unreadable.getMessage(), unreadable);
@@ -99,10 +123,33 @@ public final class ClientProperties {
         }
     }
 
+    /** OpenSSL's folders have each certificate under a hash, such as {@code 3513523f.0}, and mostly under a name too. */
+    private static String certificatesIn(Path folder) throws IOException {
+        Set<String> texts = new TreeSet<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.{pem,crt,[0-9]}")) {
+            for (Path file : files) {
+                if (Files.isRegularFile(file)) {
+                    texts.add(UserFiles.text(file));
+                }
+            }
+        }
+        if (texts.isEmpty()) {
+            throw new IOException("the folder '" + folder + "' has no file that ends with .pem, .crt or .0");
+        }
+        return String.join("\n", texts);
+    }
+
     private static void addJaasConfig(Map<String, String> settings) {
         String user = settings.remove("sasl.username");
         String password = settings.remove("sasl.password");
-        if (user != null && password != null) {
+        String extensions = Objects.requireNonNullElse(settings.remove("sasl.oauthbearer.extensions"), "");
+        if (OAuthBearerLoginModule.OAUTHBEARER_MECHANISM.equals(settings.get(SaslConfigs.SASL_MECHANISM))) {
+            if (settings.containsKey(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL)) {
+                settings.putIfAbsent(
+                        SaslConfigs.SASL_JAAS_CONFIG,
+                        OAuthBearerLoginModule.class.getName() + " required" + jaasOptions(extensions) + ";");
+            }
+        } else if (user != null && password != null) {
             Class<?> module = "PLAIN".equals(settings.get(SaslConfigs.SASL_MECHANISM))
                     ? PlainLoginModule.class
                     : ScramLoginModule.class;
@@ -110,6 +157,15 @@ public final class ClientProperties {
                     SaslConfigs.SASL_JAAS_CONFIG,
                     module.getName() + " required username=" + quoted(user) + " password=" + quoted(password) + ";");
         }
+    }
+
+    /** librdkafka has a list such as {@code logicalCluster=lkc-1,identityPoolId=pool-2}. */
+    private static String jaasOptions(String extensions) {
+        return Stream.of(extensions.split(","))
+                .filter(pair -> !pair.isBlank())
+                .map(pair -> pair.split("=", 2))
+                .map(pair -> " extension_" + pair[0].strip() + "=" + quoted(pair.length == 2 ? pair[1].strip() : ""))
+                .collect(Collectors.joining());
     }
 
     private static String quoted(String text) {

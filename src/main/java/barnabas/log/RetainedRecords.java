@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An aborted transaction loses all its records (rule X33). The marker that ends a transaction stays until no batch of
  * the transaction is left and a delete horizon has passed (rule X34). Then it stays only in the cases above, with its
- * record. Memberships (rule L3) stay as they are.
+ * record. Memberships (rule L3) and purges (rule Y11) stay as they are.
  */
 final class RetainedRecords {
     private final OffsetMap newest;
@@ -63,7 +63,7 @@ final class RetainedRecords {
     @Nullable ByteBuffer filter(BatchHeader header, ByteBuffer batch, boolean aborted, boolean lastOfSegment) {
         boolean firstOfEpoch = header.leaderEpoch() > lastEpoch;
         lastEpoch = header.leaderEpoch();
-        if (header.baseOffset() >= mappedTo) {
+        if (header.baseOffset() >= mappedTo || header.isPurge()) {
             return batch;
         }
         boolean keptEmpty = firstOfEpoch || lastOfSegment || ofProducers.contains(header.lastOffset());

@@ -102,8 +102,8 @@ final class TransactionIndex {
      * @param marker the end of a transaction that the batch contains; null for all other batches
      */
     void add(LogView log, BatchHeader header, @Nullable EndMarker marker) {
-        if (header.isPromotion()) {
-            open.clear(); // rule Y18
+        if (header.isPromotion() || header.isPurge()) {
+            open.clear(); // rules Y18 and Y11
         }
         if (!header.isTransactional() || !header.hasProducerId()) {
             return;

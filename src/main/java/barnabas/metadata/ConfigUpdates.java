@@ -114,7 +114,9 @@ public final class ConfigUpdates {
         Result result = apply(changes, topic.configs(), TopicConfigs::key);
         Outcome outcome = result.fault().succeeded() ? TopicConfigs.validate(result.after()) : result.fault();
         Map<String, @Nullable String> difference = difference(topic.configs(), result.after());
-        if (outcome.succeeded() && difference.keySet().stream().anyMatch(MirroredSettings::isCopied)) {
+        if (outcome.succeeded()
+                && difference.keySet().stream()
+                        .anyMatch(key -> MirroredSettings.isCopied(key) && !HeldCopies.mayChange(image, topic, key))) {
             outcome = topic.validateNotMirrored();
         }
         outcome = outcome.succeeded()
@@ -193,15 +195,24 @@ public final class ConfigUpdates {
         }
         Map<String, String> before = image.groupConfigs(group);
         Result result = apply(changes, before, GroupConfigs::key);
-        BrokerConfigLayers brokers = new BrokerConfigLayers(Map.of(), image.clusterConfigs(), node);
-        Outcome outcome = result.fault().succeeded() ? GroupConfigs.validate(result.after(), brokers) : result.fault();
         Map<String, @Nullable String> difference = difference(before, result.after());
-        outcome = outcome.succeeded() ? validateLevel(image, difference) : outcome;
-        outcome = outcome.succeeded() ? validateDeadLetterTopic(result.after()) : outcome;
+        Outcome outcome =
+                result.fault().succeeded() ? validateGroup(image, node, result.after(), difference) : result.fault();
         if (outcome.succeeded() && !difference.isEmpty()) {
             records.add(new GroupConfigChanged(group, difference));
         }
         return outcome;
+    }
+
+    /** @param after all settings of the group, with the changes */
+    static Outcome validateGroup(
+            MetadataImage image,
+            Map<String, String> node,
+            Map<String, String> after,
+            Map<String, @Nullable String> changes) {
+        Outcome outcome = GroupConfigs.validate(after, new BrokerConfigLayers(Map.of(), image.clusterConfigs(), node));
+        outcome = outcome.succeeded() ? validateLevel(image, changes) : outcome;
+        return outcome.succeeded() ? validateDeadLetterTopic(after) : outcome;
     }
 
     private static Outcome validateDeadLetterTopic(Map<String, String> configs) {

@@ -56,6 +56,9 @@ public final class ImageRecords {
         }
         image.mirrors().values().forEach(mirror -> records.add(new MetadataRecord.MirrorSet(mirror)));
         image.topics().values().forEach(topic -> addTopic(topic, records));
+        image.mirrors()
+                .keySet()
+                .forEach(mirror -> records.addAll(image.account(mirror).records(mirror)));
         image.configuredBrokers().forEach(broker -> addConfigs(broker, image.brokerConfigs(broker), records));
         addConfigs(null, image.clusterConfigs(), records);
         image.configuredGroups()

@@ -4,6 +4,7 @@ import barnabas.access.Acls;
 import barnabas.access.Users;
 import barnabas.config.BrokerConfigLayers;
 import barnabas.model.BrokerId;
+import barnabas.model.Eras;
 import barnabas.model.FeatureLevel;
 import barnabas.model.PartitionId;
 import barnabas.quota.Quotas;
@@ -43,6 +44,7 @@ public final class MetadataImage {
     private final Acls acls;
     private final Quotas quotas;
     private final PMap<String, MirrorImage> mirrors;
+    private final PMap<String, StoredAccount> accounts;
     private final ReplicaIndex index;
 
     private MetadataImage(Draft draft) {
@@ -60,6 +62,7 @@ public final class MetadataImage {
         this.acls = draft.acls;
         this.quotas = draft.quotas;
         this.mirrors = draft.mirrors;
+        this.accounts = draft.accounts;
         this.index = draft.index;
     }
 
@@ -79,6 +82,7 @@ public final class MetadataImage {
         private Acls acls = Acls.NONE;
         private Quotas quotas = Quotas.NONE;
         private PMap<String, MirrorImage> mirrors = HashTreePMap.empty();
+        private PMap<String, StoredAccount> accounts = HashTreePMap.empty();
         private ReplicaIndex index = ReplicaIndex.EMPTY;
     }
 
@@ -99,6 +103,7 @@ public final class MetadataImage {
         draft.acls = acls;
         draft.quotas = quotas;
         draft.mirrors = mirrors;
+        draft.accounts = accounts;
         draft.index = index;
         change.accept(draft);
         return new MetadataImage(draft);
@@ -216,6 +221,18 @@ public final class MetadataImage {
         return mirrors;
     }
 
+    /** Empty below {@link FeatureLevel#MIRROR_ACCOUNTS}. */
+    public StoredAccount account(String mirror) {
+        return accounts.getOrDefault(mirror, StoredAccount.EMPTY);
+    }
+
+    /** Whether the cluster has a mirror, or a topic that one has created. */
+    public boolean hasCopies() {
+        return !mirrors.isEmpty()
+                || topicsByName.values().stream()
+                        .anyMatch(topic -> topic.partitions().getFirst().firstEpochOfEra() >= Eras.FIRST_MIRRORED);
+    }
+
     /** The topics that a mirror has created, promoted or not, by their names. */
     public List<TopicImage> topicsOf(String mirror) {
         return topicsByName.values().stream()
@@ -304,28 +321,37 @@ public final class MetadataImage {
     }
 
     private MetadataImage replayOfMirror(MetadataRecord record) {
-        if (record instanceof MetadataRecord.MirrorSet set) {
-            return with(draft -> draft.mirrors = mirrors.plus(set.mirror().name(), set.mirror()));
-        }
-        if (record instanceof MetadataRecord.MirrorDeleted deleted) {
-            return withChanged(
-                            topicsOf(deleted.name()).stream()
-                                    .map(TopicImage::id)
-                                    .toList(),
-                            topic -> topic.withOrigin(null))
-                    .with(draft -> draft.mirrors = mirrors.minus(deleted.name()));
-        }
-        if (record instanceof MetadataRecord.CopyStopped stopped) {
-            return withChanged(
-                    List.of(stopped.topicId()), topic -> topic.withStop(stopped.partition(), stopped.reason()));
-        }
-        if (record instanceof MetadataRecord.EraBegun begun) {
-            return withChanged(List.of(begun.topicId()), topic -> topic.withEra(begun));
-        }
-        if (record instanceof MetadataRecord.TopicsPromoted promoted) {
-            return withChanged(promoted.topicIds(), TopicImage::promoted);
-        }
-        throw new IllegalStateException("unknown metadata record=" + record);
+        return switch (record) {
+            case MetadataRecord.MirrorSet(var mirror) ->
+                with(draft -> draft.mirrors = mirrors.plus(mirror.name(), mirror));
+            case MetadataRecord.MirrorDeleted(var name) ->
+                withChanged(topicsOf(name).stream().map(TopicImage::id).toList(), topic -> topic.withOrigin(null))
+                        .with(draft -> {
+                            draft.mirrors = mirrors.minus(name);
+                            draft.accounts = accounts.minus(name);
+                        });
+            case MetadataRecord.CopyStopped(var topicId, var partition, var reason) ->
+                withChanged(List.of(topicId), topic -> topic.withStop(partition, reason));
+            case MetadataRecord.EraBegun begun -> withChanged(List.of(begun.topicId()), topic -> topic.withEra(begun));
+            case MetadataRecord.TopicsPromoted(var topicIds) -> withChanged(topicIds, TopicImage::promoted);
+            case MetadataRecord.SourceContacted(var mirror, var contact) ->
+                withAccount(mirror, account -> account.with(contact));
+            case MetadataRecord.NotCopiedListed(var mirror, var notCopied) ->
+                withAccount(mirror, account -> account.with(notCopied));
+            case MetadataRecord.CopyPositionsSeen(var mirror, var topicId, var positions) ->
+                withAccount(mirror, account -> account.withPositions(topicId, positions));
+            case MetadataRecord.PromotionNoted(var mirror, var topicIds, var promotion) ->
+                withAccount(mirror, account -> account.withPromotion(topicIds, promotion));
+            case MetadataRecord.PromotedTopicsDeleted(var mirror, var names) ->
+                withAccount(mirror, account -> account.withDeleted(names));
+            case MetadataRecord.GroupSettingsCopied(var mirror, var group, var settings) ->
+                withAccount(mirror, account -> account.withGroupSettings(group, settings));
+            default -> throw new IllegalStateException("unknown metadata record=" + record);
+        };
+    }
+
+    private MetadataImage withAccount(String mirror, UnaryOperator<StoredAccount> change) {
+        return with(draft -> draft.accounts = accounts.plus(mirror, change.apply(account(mirror))));
     }
 
     /** For a change that leaves all replicas where they are. */
@@ -396,7 +422,8 @@ public final class MetadataImage {
     }
 
     private MetadataImage withoutTopic(TopicImage topic) {
-        return with(draft -> {
+        MirroredTopic origin = topic.origin();
+        return (origin == null ? this : withAccount(origin.mirror(), account -> account.without(topic))).with(draft -> {
             draft.topicsByName = topicsByName.minus(topic.name());
             draft.topicsById = topicsById.minus(topic.id());
             draft.index = index.minus(topic, topic.partitions());

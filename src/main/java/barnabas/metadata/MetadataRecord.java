@@ -175,4 +175,22 @@ public sealed interface MetadataRecord {
 
     /** The last era of all partitions of these topics has begun (rule Y17). */
     record TopicsPromoted(List<Uuid> topicIds) implements MetadataRecord {}
+
+    // The records from here on change the StoredAccount of a mirror (rule Y25).
+
+    record SourceContacted(String mirror, SourceContact contact) implements MetadataRecord {}
+
+    record NotCopiedListed(String mirror, NotCopied notCopied) implements MetadataRecord {}
+
+    /** These replace the positions of the same partitions. */
+    record CopyPositionsSeen(String mirror, Uuid topicId, List<CopyPosition> positions) implements MetadataRecord {}
+
+    /** Precedes {@link TopicsPromoted}. */
+    record PromotionNoted(String mirror, List<Uuid> topicIds, Promotion promotion) implements MetadataRecord {}
+
+    /** Only snapshots have this record. In the log, it follows from {@link PromotionNoted} and {@link TopicDeleted}. */
+    record PromotedTopicsDeleted(String mirror, List<String> names) implements MetadataRecord {}
+
+    /** These are all settings of the group that the mirror has set (rule Y26). */
+    record GroupSettingsCopied(String mirror, String group, Map<String, String> settings) implements MetadataRecord {}
 }

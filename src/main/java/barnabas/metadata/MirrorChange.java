@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = MirrorChange.AddPartitions.class, name = "add-partitions"),
     @JsonSubTypes.Type(value = MirrorChange.BeginEra.class, name = "begin-era"),
     @JsonSubTypes.Type(value = MirrorChange.Stop.class, name = "stop"),
-    @JsonSubTypes.Type(value = MirrorChange.Promote.class, name = "promote")
+    @JsonSubTypes.Type(value = MirrorChange.Promote.class, name = "promote"),
+    @JsonSubTypes.Type(value = MirrorChange.NoteContact.class, name = "note-contact"),
+    @JsonSubTypes.Type(value = MirrorChange.ListNotCopied.class, name = "list-not-copied"),
+    @JsonSubTypes.Type(value = MirrorChange.NotePositions.class, name = "note-positions"),
+    @JsonSubTypes.Type(value = MirrorChange.CopyGroupSettings.class, name = "copy-group-settings")
 })
 public sealed interface MirrorChange {
     record Create(MirrorImage mirror) implements MirrorChange {}
@@ -64,6 +68,24 @@ public sealed interface MirrorChange {
      * Makes copies ordinary topics.
      *
      * @param topics empty for all
+     * @param how null from a broker of release 0.3.0
      */
-    record Promote(String mirror, List<String> topics) implements MirrorChange {}
+    record Promote(
+            String mirror, List<String> topics, @Nullable Promotion how) implements MirrorChange {}
+
+    /** The changes of a mirror's account, which {@link AccountUpdates} decides. They need {@link FeatureLevel#MIRROR_ACCOUNTS}. */
+    sealed interface OfAccount extends MirrorChange {
+        String mirror();
+    }
+
+    record NoteContact(String mirror, SourceContact contact) implements OfAccount {}
+
+    record ListNotCopied(String mirror, NotCopied notCopied) implements OfAccount {}
+
+    /** @param isAfterPromotion whether a planned promotion has found these afterwards. Nothing else changes a promoted topic's */
+    record NotePositions(String mirror, Uuid topicId, List<CopyPosition> positions, boolean isAfterPromotion)
+            implements OfAccount {}
+
+    /** @param wanted all settings that the group is to have from its source (rule Y26) */
+    record CopyGroupSettings(String mirror, String group, Map<String, String> wanted) implements OfAccount {}
 }

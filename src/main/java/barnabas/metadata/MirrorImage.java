@@ -1,6 +1,7 @@
 package barnabas.metadata;
 
 import barnabas.model.Outcome;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -25,6 +26,11 @@ public record MirrorImage(
                 ? Outcome.DONE
                 : Outcome.refused(
                         Errors.INVALID_REQUEST, "The name of a mirror has up to 100 letters, digits, '-' and '_'.");
+    }
+
+    @JsonIgnore
+    public boolean isPaused() {
+        return throttle == 0;
     }
 
     MirrorImage asPromoted() {

@@ -1,5 +1,6 @@
 package barnabas.metadata;
 
+import barnabas.config.BrokerConfigLayers;
 import barnabas.config.TopicConfigs;
 import barnabas.metadata.MetadataRecord.PartitionsAdded;
 import barnabas.metadata.MetadataRecord.TopicCreated;
@@ -23,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class MirrorUpdates {
     /** Each mirror has its own connections and buffers on each broker. */
     static final int MIRRORS_MAX = 20;
-
-    /** A reason can quote the source, and every broker keeps it in memory. */
-    private static final int REASON_CHARS_MAX = 300;
 
     /** Limit for one record, which keeps it far smaller than a batch may be. */
     private static final int TOPICS_PER_RECORD_MAX = 10_000;
@@ -67,14 +65,16 @@ public final class MirrorUpdates {
             case MirrorChange.Delete delete -> delete(delete.mirror());
             case MirrorChange.AddTopic add -> addTopic(add);
             case MirrorChange.AddPartitions add -> addPartitions(add);
-            case MirrorChange.BeginEra begin -> {
-                Decision<Outcome> decision = EraChange.decide(image, begin);
-                decision.records().forEach(this::add);
-                yield decision.answer();
-            }
+            case MirrorChange.BeginEra begin -> carryOut(EraChange.decide(image, begin));
+            case MirrorChange.OfAccount ofAccount -> carryOut(new AccountUpdates(image, node).decide(ofAccount));
             case MirrorChange.Stop stop -> stop(stop);
             case MirrorChange.Promote promote -> promote(promote);
         };
+    }
+
+    private Outcome carryOut(Decision<Outcome> decision) {
+        decision.records().forEach(this::add);
+        return decision.answer();
     }
 
     private Outcome create(MirrorImage mirror) {
@@ -124,16 +124,20 @@ public final class MirrorUpdates {
         return together;
     }
 
-    private Outcome copySettings(Uuid topicId, Map<String, @Nullable String> changes) {
+    private Outcome copySettings(Uuid topicId, Map<String, @Nullable String> ofSource) {
         TopicImage topic = image.topic(topicId);
         if (topic == null || !topic.isMirrored()) {
             return Outcome.DONE;
         }
+        Outcome valid = TopicConfigs.validate(MetadataImage.merged(topic.configs(), ofSource));
+        if (!valid.succeeded()) {
+            return valid;
+        }
+        // The pause or the stop can have come after the round has made its plan.
+        Map<String, @Nullable String> changes = HeldCopies.taken(
+                image, topic, ofSource, new BrokerConfigLayers(Map.of(), image.clusterConfigs(), node));
         Map<String, String> after = MetadataImage.merged(topic.configs(), changes);
-        Outcome valid = TopicConfigs.validate(after);
-        valid = valid.succeeded()
-                ? TieringConfigs.validateTopic(image, topic.name(), topic.configs(), after, node)
-                : valid;
+        valid = TieringConfigs.validateTopic(image, topic.name(), topic.configs(), after, node);
         return valid.succeeded() && !after.equals(topic.configs())
                 ? add(new MetadataRecord.TopicConfigChanged(topicId, changes))
                 : valid;
@@ -159,6 +163,9 @@ public final class MirrorUpdates {
         MirrorImage mirror = image.mirrors().get(add.mirror());
         if (mirror == null || mirror.promoted() || !mirror.sourceClusterId().equals(add.sourceClusterId())) {
             return Outcome.refused(Errors.INVALID_REQUEST, "The mirror '" + add.mirror() + "' copies no new topics.");
+        }
+        if (image.account(mirror.name()).deletedTopics().contains(add.topic().name())) {
+            return Outcome.DONE; // rule Y21
         }
         Decision<List<CreatedTopic>> decision = creations.apply(image).decide(List.of(add.topic()), false);
         for (MetadataRecord record : decision.records()) {
@@ -201,8 +208,7 @@ public final class MirrorUpdates {
                 || topic.stopOf(stop.partition()) != null) {
             return Outcome.DONE;
         }
-        String reason = stop.reason().substring(0, Math.min(stop.reason().length(), REASON_CHARS_MAX));
-        return add(new MetadataRecord.CopyStopped(stop.topicId(), stop.partition(), reason));
+        return add(new MetadataRecord.CopyStopped(stop.topicId(), stop.partition(), NotCopied.cut(stop.reason())));
     }
 
     private Outcome promote(MirrorChange.Promote promote) {
@@ -225,6 +231,9 @@ public final class MirrorUpdates {
         }
         for (int from = 0; from < promoted.size(); from += TOPICS_PER_RECORD_MAX) {
             int to = Math.min(promoted.size(), from + TOPICS_PER_RECORD_MAX);
+            if (promote.how() != null && image.featureLevel() >= FeatureLevel.MIRROR_ACCOUNTS) {
+                add(new MetadataRecord.PromotionNoted(mirror.name(), promoted.subList(from, to), promote.how()));
+            }
             add(new MetadataRecord.TopicsPromoted(promoted.subList(from, to)));
         }
         // AFTER the topics, because nobody copies for a promoted mirror.

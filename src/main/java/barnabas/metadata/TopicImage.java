@@ -42,6 +42,14 @@ public record TopicImage(
         return origin != null && partitions.get(0).isMirrored();
     }
 
+    /** The numbers of the partitions that a mirror has created. Those that were added after the promotion are not among them. */
+    public List<Integer> copiedPartitions() {
+        return partitions.stream()
+                .filter(partition -> partition.firstEpochOfEra() >= Eras.FIRST_MIRRORED)
+                .map(PartitionImage::partition)
+                .toList();
+    }
+
     /** Why its mirror does not copy a partition any more; null if there is no such stop. */
     public @Nullable String stopOf(int partition) {
         return origin == null ? null : origin.stops().get(partition);

@@ -120,7 +120,7 @@ public final class CopyPlan {
      *     and its epochs again, so only the comparison shows that
      * @param batches as fetched; the last one can be incomplete
      */
-    public Step onResponse(long ofSession, ByteBuffer batches, long sourceStart, long sourceEnd) {
+    public Step onResponse(long ofSession, ByteBuffer batches, long namedStart, long sourceEnd) {
         boolean mayBeOtherLog = ofSession != session && phase == Phase.COPYING && last != null;
         session = ofSession;
         if (phase == Phase.PROBING || mayBeOtherLog) {
@@ -128,12 +128,23 @@ public final class CopyPlan {
         }
         List<ByteBuffer> fetched = new ArrayList<>();
         RecordBatches.forEachHeader(batches, (header, at) -> fetched.add(batches.slice(at, header.sizeInBytes())));
+        long sourceStart = namedStart;
+        if (!fetched.isEmpty() && isPurge(fetched.getFirst())) {
+            // The source is a copy that has missed records. So do we, and our replica decides what that means here
+            // (rule Y11).
+            sourceStart = Math.max(
+                    namedStart, BatchHeader.read(fetched.removeFirst(), 0).baseOffset() + 1);
+        }
         if (fetched.isEmpty() && phase == Phase.COMPARING && sourceStart < end) {
             return sourceEnd < end ? probe() : Step.NOTHING;
         }
         Step step = fetched.isEmpty() ? onEmpty(sourceStart, sourceEnd) : onBatches(fetched, sourceStart, sourceEnd);
         isFirstCopy &= end == 0 && sourceEnd > 0;
         return step;
+    }
+
+    private static boolean isPurge(ByteBuffer batch) {
+        return BatchHeader.read(batch, 0).isPurge() && BatchHeader.hasValidCrc(batch, 0);
     }
 
     /** A new leader of the source can have our records above its high watermark. Only its refusal shows a loss. */
@@ -180,7 +191,7 @@ public final class CopyPlan {
             return null;
         }
         knownStart = Math.max(knownStart, sourceStart);
-        long missed = isFirstCopy ? 0 : Math.max(0, Math.min(sourceStart, firstOffset) - from);
+        long missed = isFirstCopy ? 0 : Math.max(0, Math.min(knownStart, firstOffset) - from);
         return new Append(from, planned, knownStart, missed);
     }
 
@@ -205,8 +216,8 @@ public final class CopyPlan {
         if (fault != null) {
             return fault;
         }
-        if (header.isRaftControl()) {
-            fill(header.nextOffset(), planned); // it would pass for an entry of our own consensus
+        if (header.isRaftControl() || header.isPurge()) {
+            fill(header.nextOffset(), planned); // it would pass for an entry of our own
         } else {
             fill(header.baseOffset(), planned);
             planned.add(batch);

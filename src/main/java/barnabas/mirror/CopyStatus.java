@@ -1,5 +1,6 @@
 package barnabas.mirror;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,26 +11,39 @@ import org.jspecify.annotations.Nullable;
  * @param idleMs for how long responses have had this high watermark, or {@link #NOT_COMPARED}
  * @param offsetsPerSecond how fast the lag shrinks
  * @param lagMs see {@link Lag}; -1 if it is not known
+ * @param sourceAgeMs the time since that response. A broker of release 0.3.0 sends 0
+ * @param schemaIds see {@link CopyPosition}
  */
 public record CopyStatus(
-        @Nullable String waitsFor, long sourceStart, long sourceEnd, long idleMs, double offsetsPerSecond, long lagMs) {
+        @Nullable String waitsFor,
+        long sourceStart,
+        long sourceEnd,
+        long idleMs,
+        double offsetsPerSecond,
+        long lagMs,
+        long sourceAgeMs,
+        List<Integer> schemaIds) {
     /** The source may have changed since its last response, and the last batch is still to be compared (rule Y12). */
     static final long NOT_COMPARED = -1;
 
-    public static CopyStatus waiting(String reason) {
-        return new CopyStatus(reason, -1, -1, 0, 0, -1);
+    public CopyStatus {
+        schemaIds = schemaIds == null ? List.of() : schemaIds;
     }
 
-    /** The offsets that a copy with this end lacks, as far as the source still has them. */
-    public long lagAt(long end) {
-        return Lag.offsets(sourceStart, sourceEnd, end);
+    public static CopyStatus waiting(String reason) {
+        return new CopyStatus(reason, -1, -1, 0, 0, -1, 0, List.of());
+    }
+
+    public CopyStatus withSchemaIds(List<Integer> ids) {
+        return new CopyStatus(waitsFor, sourceStart, sourceEnd, idleMs, offsetsPerSecond, lagMs, sourceAgeMs, ids);
     }
 
     public CopyStatus waitingFor(String reason) {
-        return new CopyStatus(reason, sourceStart, sourceEnd, idleMs, offsetsPerSecond, lagMs);
+        return new CopyStatus(reason, sourceStart, sourceEnd, idleMs, offsetsPerSecond, lagMs, sourceAgeMs, schemaIds);
     }
 
     public CopyStatus notCompared() {
-        return new CopyStatus(waitsFor, sourceStart, sourceEnd, NOT_COMPARED, offsetsPerSecond, lagMs);
+        return new CopyStatus(
+                waitsFor, sourceStart, sourceEnd, NOT_COMPARED, offsetsPerSecond, lagMs, sourceAgeMs, schemaIds);
     }
 }

@@ -1,5 +1,6 @@
 package barnabas.mirror;
 
+import barnabas.metadata.CopyPosition;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +31,6 @@ public final class Lag {
     private @Nullable Sample older;
     private @Nullable Sample newer;
 
-    static long offsets(long sourceStart, long sourceEnd, long end) {
-        return Math.max(0, sourceEnd - Math.max(sourceStart, end));
-    }
-
     public void onResponse(long sentMs, long nowMs, long logStart, long highWatermark) {
         endMovedMs = highWatermark == sourceEnd ? endMovedMs : nowMs;
         respondedMs = nowMs;
@@ -55,7 +52,7 @@ public final class Lag {
             committed = uncommitted.remove(0);
         }
         if (sourceEnd >= 0 && (newer == null || nowMs - newer.atMs() >= TREND_MS)) {
-            Sample now = new Sample(nowMs, offsets(sourceStart, sourceEnd, end));
+            Sample now = new Sample(nowMs, CopyPosition.lag(sourceStart, sourceEnd, end));
             older = newer == null || nowMs - newer.atMs() > 2 * TREND_MS ? now : newer;
             newer = now;
         }
@@ -69,13 +66,20 @@ public final class Lag {
     public CopyStatus status(@Nullable String waitsFor, long nowMs, long lastRecordAgeMs) {
         long lagMs = committed == null ? lastRecordAgeMs : nowMs - committed.sentMs();
         return new CopyStatus(
-                waitsFor, sourceStart, sourceEnd, respondedMs - endMovedMs, offsetsPerSecond(nowMs), lagMs);
+                waitsFor,
+                sourceStart,
+                sourceEnd,
+                respondedMs - endMovedMs,
+                offsetsPerSecond(nowMs),
+                lagMs,
+                nowMs - respondedMs,
+                List.of());
     }
 
     /** Over the last five to ten seconds. Negative if the source grows faster than the copy. */
     private double offsetsPerSecond(long nowMs) {
         return older == null || nowMs - older.atMs() < TREND_MIN_MS
                 ? 0
-                : 1000.0 * (older.offsets() - offsets(sourceStart, sourceEnd, end)) / (nowMs - older.atMs());
+                : 1000.0 * (older.offsets() - CopyPosition.lag(sourceStart, sourceEnd, end)) / (nowMs - older.atMs());
     }
 }

@@ -1,6 +1,7 @@
 package barnabas.mirror;
 
 import barnabas.metadata.TopicImage;
+import barnabas.metadata.TopicProblem;
 import barnabas.model.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collections;

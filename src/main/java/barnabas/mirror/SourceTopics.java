@@ -9,10 +9,6 @@ import org.apache.kafka.common.Uuid;
  * @param refusals by topic, why the mirror cannot copy it, such as a missing permission
  */
 public record SourceTopics(String clusterId, Map<String, Topic> topics, Map<String, String> refusals) {
-    /**
-     * A topic at the source.
-     *
-     * @param settings all that are in effect, also the defaults
-     */
-    public record Topic(Uuid id, int partitions, Map<String, String> settings) {}
+    /** @param replicas of its first partition */
+    public record Topic(Uuid id, int partitions, int replicas, SourceSettings settings) {}
 }

@@ -6,6 +6,7 @@ import barnabas.config.ConfigEntry;
 import barnabas.config.TieringRows;
 import barnabas.config.TopicConfigs;
 import barnabas.metadata.ConfigUpdates;
+import barnabas.metadata.HeldCopies;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
@@ -13,7 +14,8 @@ import barnabas.metadata.MirroredSettings;
 import barnabas.metadata.NewTopic;
 import barnabas.metadata.TieringConfigs;
 import barnabas.metadata.TopicImage;
-import barnabas.mirror.TopicProblem.Kind;
+import barnabas.metadata.TopicProblem;
+import barnabas.metadata.TopicProblem.Kind;
 import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
@@ -71,7 +74,11 @@ public final class TopicPlan {
                 .filter(topic -> !source.refusals().containsKey(topic.name()))
                 .forEach(topic -> follow(topic, source.topics().get(topic.name())));
         source.topics().forEach(this::addIfNew);
-        source.refusals().forEach((topic, reason) -> problems.add(new TopicProblem(topic, Kind.REFUSED, reason)));
+        source.refusals().forEach((topic, reason) -> {
+            if (!hasMoved(topic)) {
+                problems.add(new TopicProblem(topic, Kind.REFUSED, reason));
+            }
+        });
     }
 
     /** The topics and partitions to create, by the names of the topics. */
@@ -113,11 +120,11 @@ public final class TopicPlan {
             }
             followed.add(topic.name());
             followSettings(topic, atSource);
+            noteOwnSettings(topic, atSource);
             if (isTiered(atSource) && !TieringConfigs.isTiered(image, topic)) {
-                problems.add(new TopicProblem(
+                warn(
                         topic.name(),
-                        Kind.WARNING,
-                        "it is tiered at the source but not here, so all its records go to the brokers' disks"));
+                        "it is tiered at the source but not here, so all its records go to the brokers' disks");
             }
         }
     }
@@ -127,13 +134,70 @@ public final class TopicPlan {
         changes.entrySet()
                 .removeIf(wanted ->
                         Objects.equals(wanted.getValue(), topic.configs().get(wanted.getKey())));
-        if (!changes.isEmpty()) {
-            settingChanges.put(topic.name(), new MirrorChange.CopySettings(topic.id(), changes));
+        Map<String, @Nullable String> taken = HeldCopies.taken(image, topic, changes, defaults);
+        changes.keySet().stream()
+                .filter(key -> !taken.containsKey(key))
+                .forEach(key -> warn(
+                        topic.name(),
+                        key + "=" + atSource.settings().values().get(key)
+                                + " is not copied, because it would delete records of a stopped or paused copy"));
+        if (!taken.isEmpty()) {
+            settingChanges.put(topic.name(), new MirrorChange.CopySettings(topic.id(), taken));
         }
     }
 
+    /** Names what somebody has set at the source, and what this cluster decides by itself or does not have. */
+    private void noteOwnSettings(TopicImage topic, SourceTopics.Topic atSource) {
+        SourceSettings theirs = atSource.settings().translated();
+        Map<String, String> values = TopicConfigs.normalized(theirs.values());
+        for (String key : new TreeSet<>(theirs.changed())) {
+            String value = values.get(key);
+            if (TopicConfigs.key(key) == null) {
+                problems.add(new TopicProblem(
+                        topic.name(),
+                        Kind.SETTING,
+                        key + "=" + value + " is not copied, because this cluster has no such setting"));
+            } else if (!MirroredSettings.isCopied(key)) {
+                String here = TopicConfigs.normalized(topic.configs()).getOrDefault(key, defaultOf(key));
+                if (!here.equals(value)) {
+                    warn(
+                            topic.name(),
+                            key + "=" + value + " is not copied, and is " + (here.isEmpty() ? "not set" : here)
+                                    + " here");
+                }
+            }
+        }
+        int replicas = topic.partitions().getFirst().replicas().size();
+        if (replicas < atSource.replicas()) {
+            warn(topic.name(), "it has " + atSource.replicas() + " replicas at the source, and " + replicas + " here");
+        }
+    }
+
+    private String defaultOf(String key) {
+        return ownDefaults.stream()
+                .filter(entry -> entry.name().equals(key))
+                .map(ConfigEntry::value)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("");
+    }
+
+    private void warn(String topic, String reason) {
+        problems.add(new TopicProblem(topic, Kind.WARNING, reason));
+    }
+
+    /** Whether the topic of this name was promoted, so that it no longer matters what the source allows. */
+    private boolean hasMoved(String name) {
+        TopicImage here = image.topic(name);
+        return image.account(mirror.name()).deletedTopics().contains(name)
+                || (here != null
+                        && here.origin() != null
+                        && here.origin().mirror().equals(mirror.name())
+                        && !here.isMirrored());
+    }
+
     private static boolean isTiered(SourceTopics.Topic topic) {
-        return Boolean.parseBoolean(topic.settings().get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG));
+        return Boolean.parseBoolean(topic.settings().values().get(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG));
     }
 
     /** A stop is final, and one broker of the source can have outdated metadata. So it takes two answers in a row. */
@@ -148,7 +212,9 @@ public final class TopicPlan {
 
     private void addIfNew(String name, SourceTopics.Topic atSource) {
         TopicImage here = image.topic(name);
-        if (here == null) {
+        if (image.account(mirror.name()).deletedTopics().contains(name)) {
+            warn(name, "it is not copied again, because it was deleted here after its planned promotion");
+        } else if (here == null) {
             boolean hasStore = defaults.value(TieringRows.HAS_STORE);
             Map<String, String> own = new TreeMap<>();
             settings(
@@ -167,11 +233,12 @@ public final class TopicPlan {
 
     /**
      * The source's effective settings, because a default of this cluster could delete what the source had kept. The value is
-     * null where the default will do. A setting whose value is not valid here is left out.
+     * null where the default will do, which it does not for a setting that is explicit there. A setting whose value is not valid here is left out.
      */
     private Map<String, @Nullable String> settings(
             String topic, SourceTopics.Topic atSource, Predicate<String> isWanted) {
-        Map<String, String> theirs = TopicConfigs.normalized(atSource.settings());
+        SourceSettings source = atSource.settings().translated();
+        Map<String, String> theirs = TopicConfigs.normalized(source.values());
         Map<String, @Nullable String> wanted = new TreeMap<>();
         for (ConfigEntry ours : ownDefaults) {
             String key = ours.name();
@@ -179,7 +246,9 @@ public final class TopicPlan {
             if (value == null || !isWanted.test(key)) {
                 continue;
             }
-            boolean isDefault = value.equals(ours.value()) && !MirroredSettings.decidesOnDeletion(key);
+            boolean isDefault = value.equals(ours.value())
+                    && !MirroredSettings.decidesOnDeletion(key)
+                    && !source.explicit().contains(key);
             Outcome valid = isDefault ? Outcome.DONE : validate(Map.of(key, value));
             if (valid.succeeded()) {
                 wanted.put(key, isDefault ? null : value);

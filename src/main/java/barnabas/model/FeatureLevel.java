@@ -81,6 +81,15 @@ public final class FeatureLevel {
     /** From this level on, the metadata record that a topic got fewer replicas than the default (rule W11). */
     public static final int GROWING_TOPICS = 6;
 
+    /** From this level on, a copy continues when its source has deleted the end of an open transaction (rule Y11). */
+    public static final int PURGED_TRANSACTIONS = 6;
+
+    /** From this level on, the metadata have the account of each mirror, and what it has copied of groups (rules Y25, Y26). */
+    public static final int MIRROR_ACCOUNTS = 6;
+
+    /** From this level on, the registry records which schemas were imported (rule R23). */
+    public static final int IMPORTED_SCHEMAS = 6;
+
     /** The highest level that this version supports. */
     public static final int NEWEST = 6;
 

@@ -8,6 +8,7 @@ import barnabas.journal.PartitionEvent.BatchAppended;
 import barnabas.log.LogView;
 import barnabas.partition.CopyTarget.Result;
 import barnabas.records.BatchHeader;
+import barnabas.records.Fillers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -50,23 +51,50 @@ final class Copies {
                 : Optional.empty();
     }
 
-    void append(CopyTarget.Copy copy, CompletableFuture<Result> reply) {
+    /** @param mayPurge whether all replicas know what a purge means */
+    void append(CopyTarget.Copy copy, boolean mayPurge, CompletableFuture<Result> reply) {
         if (!node.mayCopy(outputs.context())
                 || copy.epoch() != node.term()
                 || copy.expectedEnd() != appender.end().endOffset()) {
             reply.complete(Result.REFUSED);
-        } else if (MissedMarkers.arePossible(
+        } else if (!MissedMarkers.arePossible(
                 copy,
                 appender.producers(),
                 outputs.readers().settings().cleanup().compacts())) {
+            accept(copy, reply);
+        } else if (mayPurge && copy.missesRecords()) {
+            purge(copy, reply);
+        } else {
             reply.complete(Result.MAY_MISS_MARKER);
-        } else if (copy.batches().isEmpty() || appendBatches(copy, reply)) {
-            epoch = copy.epoch();
-            sourceStart = copy.sourceStart();
+        }
+    }
+
+    /**
+     * Rule Y11: the source has deleted all that we have. Open transactions are forgotten only AFTER a majority has stored a log
+     * start above their records, so that no later leader serves those as committed.
+     */
+    private void purge(CopyTarget.Copy copy, CompletableFuture<Result> reply) {
+        if (outputs.status().recordedLogStart() >= copy.expectedEnd()) {
+            Fillers.markAsPurge(copy.batches().getFirst());
+            accept(copy, reply);
+        } else {
+            followStartOf(copy);
+            reply.complete(Result.REFUSED); // the copier fetches the batches again
+        }
+    }
+
+    private void accept(CopyTarget.Copy copy, CompletableFuture<Result> reply) {
+        if (copy.batches().isEmpty() || appendBatches(copy, reply)) {
+            followStartOf(copy);
             uncommitted.add(copy.batches().isEmpty() ? 0 : appender.end().endOffset(), Long.MAX_VALUE, reply);
         } else {
             reply.complete(Result.REFUSED); // the lease has ended since it was checked
         }
+    }
+
+    private void followStartOf(CopyTarget.Copy copy) {
+        epoch = copy.epoch();
+        sourceStart = copy.sourceStart();
     }
 
     private boolean appendBatches(CopyTarget.Copy copy, CompletableFuture<Result> reply) {

@@ -52,7 +52,8 @@ public interface CopyTarget {
      * @param batches one batch in each buffer, without a gap from {@code expectedEnd} on. The leader stamps its epoch
      *     into them. Empty if only the log start has moved
      * @param sourceStart the log start follows this (rule Y10)
-     * @param missesRecords whether the source has deleted records before they were copied (rule Y11)
+     * @param missesRecords whether the source has deleted records before they were copied (rule Y11). If so, its start is
+     *     above {@code expectedEnd}, and the first batch is a filler
      */
     record Copy(int epoch, long expectedEnd, List<ByteBuffer> batches, long sourceStart, boolean missesRecords) {}
 
@@ -65,7 +66,7 @@ public interface CopyTarget {
 
     enum Result {
         COMMITTED,
-        /** The replica does not copy in this epoch or at this offset, or has lost its leadership since. */
+        /** The replica does not copy in this epoch or at this offset, has lost its leadership since, or has to raise its log start first. */
         REFUSED,
         /** Nothing was appended, because the source may have removed the marker of an open transaction. */
         MAY_MISS_MARKER

@@ -272,7 +272,10 @@ final class RaftDriver {
             input(new Input.Tick());
             find.reply().complete(node.nextVoters().map(next -> new CopyTarget.NextVoters(node.term(), next.voters())));
         } else if (command instanceof RaftCommand.Copy copy) {
-            copies.append(copy.copy(), copy.reply());
+            copies.append(
+                    copy.copy(),
+                    shared.directory().meta().formatVersion() >= FeatureLevel.PURGED_TRANSACTIONS,
+                    copy.reply());
             processPending();
         }
     }

@@ -2,6 +2,7 @@ package barnabas.partition;
 
 import barnabas.config.TopicSettings;
 import barnabas.log.LogView;
+import barnabas.model.Eras;
 import barnabas.replication.RaftLink;
 import barnabas.tier.RemotePartition;
 import org.jspecify.annotations.Nullable;
@@ -103,12 +104,18 @@ final class ReaderView {
         // Retention can delete the beginning of an open transaction.
         return Math.max(
                 appender.producers().lastStableOffset(status.highWatermark()),
-                appender.view().startOffset());
+                Math.max(appender.view().startOffset(), logStart()));
     }
 
-    /** The first offset that clients can read. Segments that are to be deleted count until they are gone. */
+    /** The first offset that clients can read. Except in a copy, segments that are to be deleted count until they are gone. */
     long logStart() {
-        return Math.min(status.starts().logStart(), appender.view().startOffset());
+        long decided = status.starts().logStart();
+        // Rule Y11: a purge can be committed before this replica has deleted the records below it, or has heard of the
+        // new start.
+        long start = Eras.isMirrored(status.leaderEpoch())
+                ? decided
+                : Math.min(decided, appender.view().startOffset());
+        return Math.max(start, Math.min(appender.producers().purgedBelow(), status.highWatermark()));
     }
 
     /** Where clients see the log end. */

@@ -47,6 +47,9 @@ public record BatchHeader(
     /** Marks the promotion batch in its header, which is all that a replay reads (rule Y17). */
     static final long PROMOTION_PRODUCER_ID = -2;
 
+    /** Marks a purge in the same way (rule Y11). No client reads the sequence of a batch without a producer. */
+    static final int PURGE_SEQUENCE = -2;
+
     public static final int NO_SEQUENCE = -1;
     public static final int NO_EPOCH = -1;
 
@@ -150,6 +153,14 @@ public record BatchHeader(
     /** Whether this batch ends the copy of a mirror's source. The producers before it are another cluster's (rule Y18). */
     public boolean isPromotion() {
         return producerId == PROMOTION_PRODUCER_ID && isRaftControl();
+    }
+
+    /**
+     * Whether this filler follows the deletion of all records before it. Their transactions end with it, because the source has
+     * deleted the markers too (rule Y11).
+     */
+    public boolean isPurge() {
+        return baseSequence == PURGE_SEQUENCE && isFiller();
     }
 
     /** Whether this batch only takes the offsets of a gap in a mirror's source (rule Y8). */

@@ -23,6 +23,16 @@ public final class Fillers {
         return fillers;
     }
 
+    /** Turns a filler into a {@linkplain BatchHeader#isPurge purge}. */
+    public static void markAsPurge(ByteBuffer filler) {
+        BatchHeader.stampProducer(
+                filler,
+                filler.position(),
+                BatchHeader.NO_PRODUCER_ID,
+                RecordBatch.NO_PRODUCER_EPOCH,
+                BatchHeader.PURGE_SEQUENCE);
+    }
+
     private static ByteBuffer filler(long baseOffset, long lastOffset) {
         ByteBuffer bytes = ByteBuffer.allocate(BatchHeader.SIZE);
         DefaultRecordBatch.writeEmptyHeader(

@@ -38,6 +38,7 @@ record Reads(SchemaState state) {
                         version, state.requireSchema(version.id()).schema());
             }
             case GetSettings get -> new FoundSettings(state.settings(get.subject()));
+            case SchemaRequest.GetEarlierIds _ -> new SchemaResponse.EarlierIds(state.earlierIds());
             case ListByPrefix list -> page(byPrefix(list), list.after());
             case ListOfSubject list -> {
                 state.requireSubject(

@@ -27,8 +27,10 @@ final class Registrations {
     private final Capacity capacity;
     private final References references;
     private final Recognition recognition;
+    private final SchemaIds ids;
 
-    Registrations(SchemaState state, Capacity capacity) {
+    Registrations(SchemaState state, Capacity capacity, SchemaIds ids) {
+        this.ids = ids;
         this.state = state;
         this.capacity = capacity;
         this.references = new References(state);
@@ -144,8 +146,8 @@ final class Registrations {
                     + String.join(" ", analysed.incompatibilities()));
         }
         StoredSchema stored = state.withDigest(analysed.digests().canonical())
-                .orElseGet(() ->
-                        new StoredSchema(successor(state.highestId(), "id"), analysed.schema(), analysed.digests()));
+                .orElseGet(() -> new StoredSchema(
+                        successor(ids.lastTaken(state), "id"), analysed.schema(), analysed.digests(), false));
         return add(subject, nextNumber(subject), stored);
     }
 
@@ -185,13 +187,24 @@ final class Registrations {
                         .filter(version -> version.id() == request.id())
                         .findFirst()
                 : state.version(new VersionKey(request.subject(), number), Visibility.ALL);
+        StoredSchema imported = stored == null
+                ? new StoredSchema(
+                        request.id(),
+                        analysed.schema(),
+                        analysed.digests(),
+                        ids.recordsImports().getAsBoolean())
+                : new StoredSchema(
+                        request.id(),
+                        stored.schema(),
+                        stored.digests(),
+                        stored.imported() || ids.recordsImports().getAsBoolean());
         if (existing.isPresent()) {
-            return new Respond(importedBefore(existing.get(), request.id()));
+            Registered response = importedBefore(existing.get(), request.id());
+            return imported.equals(stored)
+                    ? new Respond(response)
+                    : new Store(List.of(new SchemaRecord.OfSchema(imported.id(), imported)), response);
         }
-        return add(
-                request.subject(),
-                number == null ? nextNumber(request.subject()) : number,
-                stored == null ? new StoredSchema(request.id(), analysed.schema(), analysed.digests()) : stored);
+        return add(request.subject(), number == null ? nextNumber(request.subject()) : number, imported);
     }
 
     private Registered importedBefore(Version version, int id) {
@@ -210,7 +223,7 @@ final class Registrations {
         if (stored.id() > state.highestId()) {
             records.add(new SchemaRecord.HighestId(stored.id()));
         }
-        if (isNewSchema) {
+        if (!stored.equals(state.schema(stored.id()))) {
             records.add(new SchemaRecord.OfSchema(stored.id(), stored));
         }
         Version version = new Version(subject, number, stored.id(), false);

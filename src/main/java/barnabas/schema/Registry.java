@@ -67,9 +67,9 @@ public final class Registry {
     private long waitingBytes;
 
     /** @param bytesMax the setting {@code schemas.bytes} */
-    public Registry(long bytesMax) {
+    public Registry(long bytesMax, SchemaIds ids) {
         Capacity capacity = new Capacity(state, bytesMax);
-        this.registrations = new Registrations(state, capacity);
+        this.registrations = new Registrations(state, capacity, ids);
         this.settings = new SettingsChanges(state, capacity);
     }
 

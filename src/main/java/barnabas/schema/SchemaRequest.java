@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = SchemaRequest.ListReferrers.class, name = "list-referrers"),
     @JsonSubTypes.Type(value = SchemaRequest.LookUp.class, name = "look-up"),
     @JsonSubTypes.Type(value = SchemaRequest.Check.class, name = "check"),
+    @JsonSubTypes.Type(value = SchemaRequest.GetEarlierIds.class, name = "get-earlier-ids"),
     @JsonSubTypes.Type(value = SchemaRequest.Register.class, name = "register"),
     @JsonSubTypes.Type(value = SchemaRequest.Import.class, name = "import"),
     @JsonSubTypes.Type(value = SchemaRequest.DeleteSubject.class, name = "delete-subject"),
@@ -80,6 +81,9 @@ public sealed interface SchemaRequest extends CoordinatorRequest<SchemaResponse>
     record GetVersion(VersionKey key, Visibility visibility) implements Read {}
 
     record GetSettings(String subject) implements Read {}
+
+    /** The response is EarlierIds. It needs {@link barnabas.model.FeatureLevel#IMPORTED_SCHEMAS}. */
+    record GetEarlierIds() implements Read {}
 
     // Lists are answered with a VersionPage, which begins behind the version `after`.
 

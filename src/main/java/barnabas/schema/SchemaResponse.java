@@ -14,6 +14,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = SchemaResponse.FoundVersion.class, name = "found-version"),
     @JsonSubTypes.Type(value = SchemaResponse.FoundSettings.class, name = "found-settings"),
     @JsonSubTypes.Type(value = SchemaResponse.VersionPage.class, name = "version-page"),
+    @JsonSubTypes.Type(value = SchemaResponse.EarlierIds.class, name = "earlier-ids"),
     @JsonSubTypes.Type(value = SchemaResponse.Checked.class, name = "checked"),
     @JsonSubTypes.Type(value = SchemaResponse.Registered.class, name = "registered"),
     @JsonSubTypes.Type(value = SchemaResponse.Deleted.class, name = "deleted")
@@ -28,6 +29,9 @@ public sealed interface SchemaResponse {
     record Interrupted() implements SchemaResponse {}
 
     record FoundSchema(int id, Schema schema, int highestId) implements SchemaResponse {}
+
+    /** The ids that this registry has given out by counting, and that no import has confirmed (rule R23). */
+    record EarlierIds(List<Integer> ids) implements SchemaResponse {}
 
     record FoundVersion(Version version, Schema schema) implements SchemaResponse {}
 

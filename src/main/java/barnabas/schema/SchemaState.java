@@ -2,6 +2,7 @@ package barnabas.schema;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -116,6 +117,13 @@ final class SchemaState {
 
     int highestId() {
         return highestId;
+    }
+
+    List<Integer> earlierIds() {
+        return schemas.values().stream()
+                .filter(stored -> !stored.imported() && stored.id() < SchemaIds.FIRST_OF_BLOCKS)
+                .map(StoredSchema::id)
+                .toList();
     }
 
     // schemas

@@ -2,10 +2,12 @@ package barnabas.server;
 
 import akka.actor.typed.javadsl.ActorContext;
 import barnabas.broker.balance.DiskSpace;
+import barnabas.broker.mirror.EarlierSchemaIds;
 import barnabas.broker.mirror.MirrorParts;
 import barnabas.broker.mirror.MirrorResponder;
 import barnabas.broker.mirror.RunningMirrors;
 import barnabas.broker.mirror.SourceFiles;
+import barnabas.broker.schema.RegistryApi;
 import barnabas.controller.ControllerApi;
 import barnabas.coordinator.group.GroupCoordinators;
 import barnabas.management.http.Subject;
@@ -24,7 +26,7 @@ final class NodeMirrors implements Capability {
     private final MirrorParts parts;
     private final RunningMirrors running;
 
-    NodeMirrors(BrokerCore core, GroupCoordinators groups) {
+    NodeMirrors(BrokerCore core, GroupCoordinators groups, RegistryApi registry) {
         this.groups = groups;
         this.core = core;
         NodeConfig config = core.config();
@@ -38,7 +40,8 @@ final class NodeMirrors implements Capability {
                 config.balance().diskLimit(),
                 core.events(),
                 core.clock(),
-                core.blocking());
+                core.blocking(),
+                new EarlierSchemaIds(core.cluster(), registry));
         this.running = new RunningMirrors(parts);
     }
 

@@ -155,7 +155,7 @@ final class NodeParts {
         this.balancing = new NodeBalancing(core, this::coordinatedTopics);
         Visitors visitors = access.visitors(config, storage.events());
         NodeSchemas schemas = new NodeSchemas(core, visitors);
-        NodeMirrors mirrors = new NodeMirrors(core, coordinators.groups());
+        NodeMirrors mirrors = new NodeMirrors(core, coordinators.groups(), schemas.registry());
         this.capabilities = List.of(
                 coordinators,
                 queues,

@@ -14,11 +14,14 @@ import barnabas.management.http.Subject;
 import barnabas.management.schemas.RegistryRoutes;
 import barnabas.management.schemas.SchemasApi;
 import barnabas.metadata.SchemaTopic;
+import barnabas.model.FeatureLevel;
 import barnabas.model.InternalTopicNames;
+import barnabas.schema.SchemaIds;
 import barnabas.server.Capability.CoordinatedTopic;
 import barnabas.server.config.NodeConfig;
 import barnabas.server.config.NodeConfig.Endpoint;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,10 +48,14 @@ record NodeSchemas(BrokerCore core, Visitors visitors, RegistryApi registry) imp
 
     @Override
     public List<CoordinatedTopic> coordinatedTopics() {
+        SchemaIds ids = new SchemaIds(
+                () -> core.cluster().image().hasCopies(),
+                () -> core.cluster().image().featureLevel() >= FeatureLevel.IMPORTED_SCHEMAS,
+                new Random());
         return List.of(new CoordinatedTopic(
                 InternalTopicNames.SCHEMAS,
                 SchemaTopic.REPLICATION_FACTOR,
-                new ActiveSchemas.Parts(core.config().schemas().bytes(), Pools.schemaAnalyses())));
+                new ActiveSchemas.Parts(core.config().schemas().bytes(), ids, Pools.schemaAnalyses())));
     }
 
     @Override

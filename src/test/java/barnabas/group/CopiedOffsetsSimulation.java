@@ -105,7 +105,7 @@ public final class CopiedOffsetsSimulation {
                 Map.of(ORDERS, new SourceGroup.Offset(atSource, "at " + atSource));
         Map<String, TopicImage> topics = Map.of("orders", TOPIC);
         Map<TopicPartition, PartitionReport> reports =
-                Map.of(ORDERS, new PartitionReport("orders", 0, 0, end, end, false, CopyStatus.waiting("")));
+                Map.of(ORDERS, new PartitionReport("orders", 0, 0, end, end, false, CopyStatus.waiting(""), null));
         consumers.ask(new SourceGroup(GroupsFixture.GROUP, false, false, false, offsets).copy(topics, reports));
         workers.ask(new SourceGroup(GroupsFixture.GROUP, true, false, false, offsets).copy(topics, reports));
         expectedOffset = member == null && !hasCommitted ? Math.min(atSource, end) : expectedOffset;

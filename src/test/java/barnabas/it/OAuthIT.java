@@ -10,6 +10,8 @@ import barnabas.access.oauth.SigningKeys;
 import barnabas.cli.CommandRun;
 import barnabas.client.ClientException;
 import barnabas.client.ProducerSettings;
+import barnabas.it.cluster.Cluster;
+import barnabas.it.mirror.TestMirror;
 import com.typesafe.config.ConfigFactory;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -100,6 +103,50 @@ class OAuthIT {
                             admin.describeAcls(AclBindingFilter.ANY).values().get(20, TimeUnit.SECONDS))
                     .cause()
                     .isInstanceOf(ClusterAuthorizationException.class);
+        }
+    }
+
+    @Test
+    void aMirrorLogsInWithTheNamesOfJavasClientAndOfLibrdkafka() throws Exception {
+        try (Admin admin = clients.admin(client("anna"))) {
+            admin.createTopics(List.of(new NewTopic("mirrored", 1, (short) 1)))
+                    .all()
+                    .get();
+        }
+        try (Producer<byte[], byte[]> producer = clients.producer(client("anna"))) {
+            producer.send(new ProducerRecord<>("mirrored", new byte[1])).get();
+        }
+        String common = "bootstrap.servers=" + broker.bootstrap()
+                + "\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=OAUTHBEARER\n"
+                + "sasl.oauthbearer.token.endpoint.url=" + provider.tokenUrl() + "\n";
+        String ofJava = common + """
+                sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;
+                sasl.oauthbearer.client.credentials.client.id=anna
+                sasl.oauthbearer.client.credentials.client.secret=pears
+                """;
+        String ofLibrdkafka = common + """
+                sasl.oauthbearer.method=oidc
+                sasl.oauthbearer.client.id=anna
+                sasl.oauthbearer.client.secret=pears
+                sasl.oauthbearer.extensions=logicalCluster=one,identityPoolId=two
+                """;
+        try (Cluster standby = Cluster.barnabas(1, "-Xmx256m", List.of()).start()) {
+            TestMirror java = new TestMirror(standby, "java");
+            java.writeFile(ofJava.replace("pears", "plums"));
+            assertThat(java.run("create", "--topics none").err())
+                    .contains("cannot get a token", "wrong secret")
+                    .doesNotContain("plums");
+            java.writeFile(ofJava.replace("/token", "/hunter2"));
+            assertThat(java.run("create", "--topics none").err())
+                    .contains("cannot get a token")
+                    .doesNotContain("hunter2");
+            java.writeFile(ofJava);
+            java.run("create", "--topics none").succeeded();
+
+            TestMirror librdkafka = new TestMirror(standby, "librdkafka");
+            librdkafka.writeFile(ofLibrdkafka);
+            librdkafka.run("create", "--topics mirrored").succeeded();
+            librdkafka.awaitEnds("mirrored", List.of(1L));
         }
     }
 

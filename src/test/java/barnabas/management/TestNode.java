@@ -20,6 +20,7 @@ import barnabas.broker.RecordDeletion;
 import barnabas.broker.ReplicaDirectory;
 import barnabas.broker.balance.RecentUsage;
 import barnabas.broker.balance.Transfers;
+import barnabas.broker.mirror.EarlierSchemaIds;
 import barnabas.broker.mirror.MirrorParts;
 import barnabas.broker.mirror.SourceFiles;
 import barnabas.broker.schema.RegistryApi;
@@ -58,6 +59,7 @@ import barnabas.metadata.TopicDefaults;
 import barnabas.metrics.Meters;
 import barnabas.model.BrokerId;
 import barnabas.schema.Registry;
+import barnabas.schema.SchemaIds;
 import barnabas.schema.SchemaResponse;
 import barnabas.tier.StoreHealth;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -92,8 +94,11 @@ import org.jspecify.annotations.Nullable;
 /** A node with production settings on free ports, without a broker. The test sets the data that it serves. */
 public final class TestNode implements AutoCloseable {
     private static final RegistryApi EMPTY_REGISTRY = (request, patience, onUnknownOutcome) -> {
-        SchemaResponse response =
-                new Registry(Long.MAX_VALUE).on(0, request).answers().get(0).response();
+        SchemaResponse response = new Registry(Long.MAX_VALUE, SchemaIds.COUNTED)
+                .on(0, request)
+                .answers()
+                .get(0)
+                .response();
         return response instanceof SchemaResponse.Refused refused
                 ? CompletableFuture.failedFuture(refused.error().because(refused.message()))
                 : CompletableFuture.completedFuture(response);
@@ -183,7 +188,8 @@ public final class TestNode implements AutoCloseable {
                 0.85,
                 auditLog,
                 InstantSource.system(),
-                blocking);
+                blocking,
+                new EarlierSchemaIds(cluster, (request, patience, onUnknownOutcome) -> new CompletableFuture<>()));
         return List.of(
                 new ClusterApi(
                         cluster,

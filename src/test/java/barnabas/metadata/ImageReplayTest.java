@@ -92,6 +92,19 @@ class ImageReplayTest {
                     Eras.firstEpochAfter(Eras.FIRST_MIRRORED),
                     List.of(new PartitionImage.Founder(new BrokerId(2), new Uuid(7, 2)))),
             new MetadataRecord.TopicsPromoted(List.of(new Uuid(8, 2), new Uuid(8, 3))),
+            new MetadataRecord.SourceContacted("old", new SourceContact("away", 5, 49, 4)),
+            new MetadataRecord.SourceContacted("older", new SourceContact(null, 5, 1, 4)),
+            new MetadataRecord.NotCopiedListed(
+                    "old",
+                    new NotCopied(
+                            List.of(new TopicProblem("jobs", TopicProblem.Kind.CONFLICT, "taken")),
+                            List.of("moved"),
+                            1)),
+            new MetadataRecord.CopyPositionsSeen(
+                    "old", new Uuid(8, 2), List.of(new CopyPosition(1, 544, 0, 3000, 5, 2, List.of(1)))),
+            new MetadataRecord.PromotionNoted("old", List.of(new Uuid(8, 2)), new Promotion(true, 7)),
+            new MetadataRecord.PromotedTopicsDeleted("old", List.of("moved")),
+            new MetadataRecord.GroupSettingsCopied("old", "billing", Map.of("e", "f")),
             new MetadataRecord.MirrorDeleted("older"),
             new TopicDeleted(GONE));
 
@@ -151,6 +164,9 @@ class ImageReplayTest {
         assertThat(one.brokers()).isEqualTo(other.brokers());
         assertThat(one.topics()).isEqualTo(other.topics());
         assertThat(one.mirrors()).isEqualTo(other.mirrors());
+        for (String mirror : List.of("old", "older")) {
+            assertThat(one.account(mirror)).isEqualTo(other.account(mirror));
+        }
         assertThat(one.index()).isEqualTo(other.index());
         assertThat(one.clusterConfigs()).isEqualTo(other.clusterConfigs());
         assertThat(one.configuredBrokers()).isEqualTo(other.configuredBrokers());

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MirrorUpdatesTest {
     private static final MirrorImage OLD = new MirrorImage("old", "kafka", ".*", "", MirrorImage.NO_THROTTLE, false);
@@ -43,6 +45,18 @@ class MirrorUpdatesTest {
         Stream.of(topics).forEach(topic -> assertThat(change(addTopic(topic))).isEqualTo(Errors.NONE));
     }
 
+    private Errors promote(boolean forced, String... topics) {
+        return change(new MirrorChange.Promote("old", List.of(topics), new Promotion(forced, 1000)));
+    }
+
+    private Errors setByHand(ConfigChanges.Target target, String name, String key, String value) {
+        ConfigChanges changes = new ConfigChanges(
+                target, name, List.of(new ConfigChanges.Change(key, ConfigChanges.Op.SET, value)), false);
+        Decision<List<Outcome>> decision = new ConfigUpdates(image, Map.of(), null).decide(List.of(changes), false);
+        image = Clusters.after(image, decision);
+        return decision.answer().getFirst().error();
+    }
+
     private List<Integer> eras(String topic) {
         return image.topic(topic).partitions().stream()
                 .map(PartitionImage::firstEpochOfEra)
@@ -64,7 +78,7 @@ class MirrorUpdatesTest {
         change(new MirrorChange.AddPartitions(orders, 3));
         assertThat(eras("orders")).hasSize(3).containsOnly(Eras.FIRST_MIRRORED);
 
-        change(new MirrorChange.Promote("old", List.of("orders")));
+        promote(true, "orders");
         change(new MirrorChange.AddPartitions(orders, 5));
         change(new MirrorChange.Stop(orders, 0, "late"));
         image = Clusters.after(
@@ -81,8 +95,7 @@ class MirrorUpdatesTest {
     void aPromotionWithAnUnknownTopicPromotesNothing() {
         createWith("orders");
 
-        assertThat(change(new MirrorChange.Promote("old", List.of("orders", "odres"))))
-                .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(promote(true, "orders", "odres")).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(image.topic("orders").isMirrored()).isTrue();
     }
 
@@ -91,7 +104,7 @@ class MirrorUpdatesTest {
         createWith("orders");
         assertThat(change(new MirrorChange.Delete("old"))).isEqualTo(Errors.INVALID_REQUEST);
 
-        change(new MirrorChange.Promote("old", List.of()));
+        promote(true);
         assertThat(change(addTopic("late"))).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(change(new MirrorChange.Delete("old"))).isEqualTo(Errors.NONE);
 
@@ -127,5 +140,112 @@ class MirrorUpdatesTest {
         change(new MirrorChange.Stop(image.topic("orders").id(), 1, "second"));
 
         assertThat(image.topic("orders").origin().stops()).isEqualTo(Map.of(1, "first"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPausedOrStoppedCopyTakesARetentionFromUsersAndOnlyALongerOneFromItsSource(boolean isPaused) {
+        createWith("orders");
+        Uuid orders = image.topic("orders").id();
+        assertThat(setByHand(ConfigChanges.Target.TOPIC, "orders", "retention.ms", "5000"))
+                .isEqualTo(Errors.POLICY_VIOLATION);
+
+        change(isPaused ? new MirrorChange.Update("old", null, null, 0L) : new MirrorChange.Stop(orders, 1, "gone"));
+
+        assertThat(setByHand(ConfigChanges.Target.TOPIC, "orders", "retention.ms", "5000"))
+                .isEqualTo(Errors.NONE);
+        assertThat(setByHand(ConfigChanges.Target.TOPIC, "orders", "segment.ms", "5000"))
+                .isEqualTo(Errors.POLICY_VIOLATION);
+        change(new MirrorChange.CopySettings(
+                orders,
+                Map.of(
+                        "retention.ms",
+                        "1000",
+                        "retention.bytes",
+                        "1",
+                        "cleanup.policy",
+                        "compact",
+                        "segment.ms",
+                        "9")));
+        assertThat(image.topic("orders").configs()).isEqualTo(Map.of("retention.ms", "5000", "segment.ms", "9"));
+        change(new MirrorChange.CopySettings(orders, Map.of("retention.ms", "6000")));
+        assertThat(image.topic("orders").configs()).containsEntry("retention.ms", "6000");
+    }
+
+    @Test
+    void aDeletedTopicIsCopiedAnewAfterADrillButNotAfterAPlannedPromotion() {
+        createWith("drilled", "moved");
+        promote(true, "drilled");
+        promote(false, "moved");
+
+        for (String topic : List.of("drilled", "moved")) {
+            image = image.replay(
+                    new MetadataRecord.TopicDeleted(image.topic(topic).id()));
+            change(addTopic(topic));
+        }
+
+        assertThat(image.topics()).containsOnlyKeys("drilled");
+    }
+
+    @Test
+    void neitherALateRoundNorOneAfterThePromotionSetsTheAccountBack() {
+        createWith("orders");
+        Uuid orders = image.topic("orders").id();
+        CopyPosition newer = new CopyPosition(1, 544, 0, 3000, 900, 500, List.of(7));
+        change(new MirrorChange.NotePositions("old", orders, List.of(newer), false));
+        change(new MirrorChange.NotePositions(
+                "old", orders, List.of(new CopyPosition(1, 100, 0, 100, 400, 400, List.of())), false));
+        promote(true, "orders");
+        change(new MirrorChange.NotePositions(
+                "old", orders, List.of(new CopyPosition(1, 3000, 0, 3000, 2000, 2000, List.of())), false));
+
+        assertThat(image.account("old").positions(image.topic("orders")))
+                .containsExactly(CopyPosition.unknown(0), newer);
+    }
+
+    @Test
+    void belowTheLevelOfAccountsNoRecordOfThemIsWritten() {
+        image = Clusters.atLevel(FeatureLevel.MIRRORS, image);
+        createWith("orders");
+
+        assertThat(change(new MirrorChange.NoteContact("old", new SourceContact(null, 1, 1, 1))))
+                .isNotEqualTo(Errors.NONE);
+        assertThat(promote(false)).isEqualTo(Errors.NONE);
+        image = image.replay(
+                new MetadataRecord.TopicDeleted(image.topic("orders").id()));
+
+        assertThat(image.account("old").records("old")).isEmpty();
+    }
+
+    @Test
+    void aGroupFollowsItsSourceExceptInWhatIsRefusedOrSetHere() {
+        createWith();
+        setByHand(ConfigChanges.Target.GROUP, "jobs", "share.delivery.count.limit", "3");
+
+        Errors error = change(new MirrorChange.CopyGroupSettings(
+                "old",
+                "jobs",
+                Map.of(
+                        "share.delivery.count.limit",
+                        "4",
+                        "share.isolation.level",
+                        "read_committed",
+                        "barnabas.share.order",
+                        "key",
+                        "errors.deadletterqueue.topic.name",
+                        "no-prefix")));
+        assertThat(error).isEqualTo(Errors.INVALID_CONFIG);
+        assertThat(image.groupConfigs("jobs"))
+                .isEqualTo(Map.of(
+                        "share.delivery.count.limit",
+                        "3",
+                        "share.isolation.level",
+                        "read_committed",
+                        "barnabas.share.order",
+                        "key"));
+
+        change(new MirrorChange.CopyGroupSettings("old", "jobs", Map.of("barnabas.share.order", "none")));
+        assertThat(image.groupConfigs("jobs"))
+                .isEqualTo(Map.of("share.delivery.count.limit", "3", "barnabas.share.order", "none"));
     }
 }

@@ -9,6 +9,7 @@ import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
 import barnabas.metadata.MirroredTopic;
 import barnabas.metadata.NewTopic;
+import barnabas.metadata.TopicProblem;
 import barnabas.model.BrokerId;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,7 +33,80 @@ class TopicPlanTest {
     }
 
     private static SourceTopics orders(Uuid id, int partitions, Map<String, String> settings) {
-        return new SourceTopics("kafka", Map.of("orders", new SourceTopics.Topic(id, partitions, settings)), Map.of());
+        return orders(new SourceTopics.Topic(id, partitions, 1, new SourceSettings(settings, Set.of(), Set.of())));
+    }
+
+    private static SourceTopics orders(SourceTopics.Topic topic) {
+        return new SourceTopics("kafka", Map.of("orders", topic), Map.of());
+    }
+
+    private static TopicPlan planWithExplicit(MetadataImage image, int replicas, Map<String, String> settings) {
+        return plan(
+                image,
+                orders(new SourceTopics.Topic(
+                        AT_SOURCE, 1, replicas, new SourceSettings(settings, settings.keySet(), settings.keySet()))),
+                Set.of());
+    }
+
+    @Test
+    void anExplicitSettingStaysExplicitAndEachOtherDifferenceIsNamed() {
+        TopicPlan plan = planWithExplicit(
+                COPYING,
+                5,
+                Map.of(
+                        "compression.type",
+                        "producer",
+                        "confluent.value.schema.validation",
+                        "true",
+                        "min.insync.replicas",
+                        "4"));
+
+        assertThat(plan.settingChanges().values())
+                .containsExactly(new MirrorChange.CopySettings(HERE, Map.of("compression.type", "producer")));
+        assertThat(TopicProblem.sentences(plan.problems()))
+                .containsExactly(
+                        "orders: confluent.value.schema.validation=true is not copied, because this cluster has no such setting",
+                        "orders: min.insync.replicas=4 is not copied, and is 1 here",
+                        "orders: it has 5 replicas at the source, and 1 here");
+    }
+
+    @Test
+    void theLimitForTimestampsOfApacheKafka3IsTranslated() {
+        String unlimited = String.valueOf(Long.MAX_VALUE);
+        Map<String, String> of35 = Map.of("message.timestamp.difference.max.ms", unlimited);
+        Map<String, String> of37 = Map.of(
+                "message.timestamp.difference.max.ms",
+                "5000",
+                "message.timestamp.before.max.ms",
+                unlimited,
+                "message.timestamp.after.max.ms",
+                "7");
+
+        assertThat(plan(COPYING, orders(AT_SOURCE, 1, of35), Set.of())
+                        .settingChanges()
+                        .values())
+                .containsExactly(
+                        new MirrorChange.CopySettings(HERE, Map.of("message.timestamp.after.max.ms", unlimited)));
+        TopicPlan plan = planWithExplicit(COPYING, 1, of37);
+        assertThat(plan.settingChanges().values())
+                .containsExactly(new MirrorChange.CopySettings(
+                        HERE,
+                        Map.of("message.timestamp.before.max.ms", "5000", "message.timestamp.after.max.ms", "7")));
+        assertThat(plan.problems()).isEmpty();
+    }
+
+    @Test
+    void aShorterRetentionIsNamedAndNotCopiedDuringAPause() {
+        MetadataImage paused =
+                COPYING.replay(new MetadataRecord.MirrorSet(new MirrorImage("old", "kafka", ".*", "", 0, false)));
+
+        TopicPlan plan = planWithExplicit(paused, 1, Map.of("retention.ms", "1000"));
+
+        assertThat(plan.settingChanges()).isEmpty();
+        assertThat(plan.problems())
+                .extracting(TopicProblem::reason)
+                .containsExactly(
+                        "retention.ms=1000 is not copied, because it would delete records of a stopped or paused copy");
     }
 
     @Test

@@ -130,6 +130,48 @@ class MirroredReplicasTest extends ThreeReplicas {
                 .isEqualTo(CopyTarget.Result.COMMITTED);
     }
 
+    /** The source has deleted all below offset 10, and has a committed transaction of the same producer from there on. */
+    private CopyTarget.Result copyAfterPurge() {
+        ByteBuffer next = Batches.transactional(PRODUCER, 0, 7, "committed");
+        BatchHeader.stampOffset(next, 0, 10);
+        ByteBuffer commit = ControlBatches.endMarker(0, PRODUCER, (short) 0, new ControlBatches.EndMarker(true, 0));
+        BatchHeader.stampOffset(commit, 0, 11);
+        List<ByteBuffer> batches = List.of(Fillers.between(2, 10).getFirst(), next, commit);
+        return result(replicas.get(leader())
+                .copyTarget()
+                .copy(new CopyTarget.Copy(end().epoch(), 2, batches, 10, true))
+                .toCompletableFuture());
+    }
+
+    @Test
+    void aTransactionWhoseEndTheSourceHasDeletedIsForgottenOnlyAfterItsRecordsAreGone() {
+        copyNext(Batches.transactional(PRODUCER, 0, 0, "aborted"));
+        copyNext(Batches.transactional(PRODUCER + 1, 0, 0, "its producer never comes back"));
+
+        assertThat(copyAfterPurge()).isEqualTo(CopyTarget.Result.REFUSED);
+        assertThat(end().offset()).isEqualTo(2);
+        await().until(() -> replicas.get(leader()).snapshot().logStartOffset() == 2);
+
+        ReplicaHost former = leader();
+        former.kit.stop(actors.get(former));
+        start(former);
+        await().until(() -> copyAfterPurge() == CopyTarget.Result.COMMITTED);
+        awaitHighWatermark(12);
+        ReplicaHost follower = followers(leader()).getFirst();
+        follower.kit.stop(actors.get(follower));
+        start(follower);
+        copyNext(Batches.of("wakes the follower"));
+
+        await().untilAsserted(() -> assertThat(hosts).allSatisfy(host -> {
+            Replica.Snapshot now = replicas.get(host).snapshot();
+            assertThat(now.logStartOffset()).isEqualTo(10);
+            assertThat(now.lastStableOffset()).isEqualTo(13);
+            assertThat(producers(host))
+                    .extracting(ProducerStates.Active::producerId)
+                    .containsExactly(PRODUCER);
+        }));
+    }
+
     @Test
     void afterThePromotionNoReplicaKnowsAProducerOfTheSourceAlsoAfterACrash() {
         copyNext(Batches.idempotent(PRODUCER, 0, 0, "theirs"));

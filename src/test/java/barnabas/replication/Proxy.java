@@ -12,8 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Forwards connections between two brokers. It can hold back data, or reset the connections. */
-final class Proxy implements AutoCloseable {
+/** Forwards connections to a broker. It can hold back data, or reset the connections. */
+public final class Proxy implements AutoCloseable {
     private final ServerSocket server;
     private final InetSocketAddress target;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
@@ -21,27 +21,27 @@ final class Proxy implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private boolean frozen;
 
-    Proxy(InetSocketAddress target) throws IOException {
+    public Proxy(InetSocketAddress target) throws IOException {
         this.target = target;
         server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
     }
 
-    InetSocketAddress address() {
+    public InetSocketAddress address() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort());
     }
 
     /** Stops forwarding in both directions, and keeps the connections open. */
-    void freeze() {
+    public void freeze() {
         frozen(true);
     }
 
-    void thaw() {
+    public void thaw() {
         frozen(false);
     }
 
     /** Resets all connections. */
-    void reset() {
+    public void reset() {
         sockets.forEach(Proxy::close);
         sockets.clear();
     }

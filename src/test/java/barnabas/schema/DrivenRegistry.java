@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A {@link Registry} whose analyses and writes end when the test says so. It keeps the log of its records. */
 final class DrivenRegistry {
     private final long bytesMax;
+    private final SchemaIds ids;
     private final Map<Long, SchemaResponse> responses = new HashMap<>();
     private final Deque<Registry.Job> jobs = new ArrayDeque<>();
     private final Deque<Registry.Write> writes = new ArrayDeque<>();
@@ -26,8 +27,13 @@ final class DrivenRegistry {
     private int analyses;
 
     DrivenRegistry(long bytesMax) {
+        this(bytesMax, SchemaIds.COUNTED);
+    }
+
+    DrivenRegistry(long bytesMax, SchemaIds ids) {
         this.bytesMax = bytesMax;
-        this.registry = new Registry(bytesMax);
+        this.ids = ids;
+        this.registry = new Registry(bytesMax, ids);
     }
 
     /** Returns the request's ticket. */
@@ -100,7 +106,7 @@ final class DrivenRegistry {
                 log.remove(at);
             }
         }
-        registry = new Registry(bytesMax);
+        registry = new Registry(bytesMax, ids);
         log.forEach(registry::replay);
     }
 

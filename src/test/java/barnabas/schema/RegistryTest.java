@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,45 @@ class RegistryTest {
 
     private static DeleteVersion deletion(String subject, int number, boolean permanent) {
         return new DeleteVersion(new VersionKey(subject, number), permanent);
+    }
+
+    @Test
+    void aClusterWithCopiesTakesItsIdsFromABlockAboveAllThatItKnows() {
+        AtomicBoolean hasCopies = new AtomicBoolean();
+        registry = new DrivenRegistry(64 << 20, new SchemaIds(hasCopies::get, () -> true, new Random(1)));
+        assertThat(register("own", "\"int\"").id()).isEqualTo(1);
+
+        hasCopies.set(true);
+        int first = register("first", "\"long\"").id();
+        registry.compactAndRestart(new Random(2));
+
+        assertThat(first).isGreaterThan(1 << 30);
+        assertThat(register("second", "\"float\"").id()).isEqualTo(first + 1);
+
+        // The source is a Barnabas with a block of its own, in which it goes on counting.
+        int ofSource = first + 5000;
+        importInto("theirs", "\"double\"", ofSource);
+        assertThat(register("third", "\"string\"").id()).isGreaterThan(ofSource + 50_000);
+    }
+
+    @Test
+    void anOwnIdIsAnEarlierOneUntilAnImportConfirmsIt() {
+        register("first", "\"int\"");
+        register("second", "\"long\"");
+        importInto("theirs", "\"float\"", 3);
+        assertThat(registry.ask(new SchemaRequest.GetEarlierIds()))
+                .isEqualTo(new SchemaResponse.EarlierIds(List.of(1, 2)));
+
+        importInto("first", "\"int\"", 1);
+        registry.compactAndRestart(new Random(1));
+
+        assertThat(registry.ask(new SchemaRequest.GetEarlierIds()))
+                .isEqualTo(new SchemaResponse.EarlierIds(List.of(2)));
+    }
+
+    private void importInto(String subject, String text, int id) {
+        assertAnswered(new SchemaRequest.SetMode(subject, Mode.IMPORT, true, 0));
+        assertAnswered(new SchemaRequest.Import(subject, schema(text), id, 1));
     }
 
     private void setLevel(String subject, Compatibility level) {

@@ -136,6 +136,7 @@ final class Copier implements ClientActor.Client, Fetcher.Listener {
             followLeaderships();
         }
         followLimits();
+        parts.earlierSchemaIds().current(); // so that they are known when records arrive
         partitions.values().forEach(PartitionCopier::onTick);
         reportStops();
         reportWaiting();

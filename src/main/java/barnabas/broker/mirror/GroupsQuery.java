@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -48,6 +49,7 @@ final class GroupsQuery {
     private final Predicate<String> topics;
     private final boolean findsOpenCommits;
     private final List<SourceGroup> found = Collections.synchronizedList(new ArrayList<>());
+    private final Map<String, GroupType> types = new ConcurrentHashMap<>();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
     /** @param findsOpenCommits whether to ask for each offset twice, to learn of the transactions that commit them */
@@ -70,7 +72,8 @@ final class GroupsQuery {
                                         .sorted(Comparator.comparing(SourceGroup::name))
                                         .toList(),
                                 List.copyOf(failures),
-                                mayHide));
+                                mayHide,
+                                Map.copyOf(types)));
     }
 
     /** Each broker lists only the groups that it coordinates at that moment, so the others are left out without an error. */
@@ -126,6 +129,7 @@ final class GroupsQuery {
     }
 
     private CompletionStage<?> readOffsets(Collection<GroupListing> all) {
+        all.forEach(group -> types.put(group.groupId(), group.type().orElse(GroupType.CLASSIC)));
         List<GroupListing> shareGroups =
                 all.stream().filter(GroupsQuery::isShareGroup).toList();
         List<GroupListing> others =

@@ -43,8 +43,13 @@ public final class MirrorBrokers {
     }
 
     public CompletionStage<MirrorReports> reports(String mirror) {
+        return reports(mirror, false);
+    }
+
+    /** @param checksRetention see {@link MirrorResponder.Describe} */
+    public CompletionStage<MirrorReports> reports(String mirror, boolean checksRetention) {
         return service.<MirrorResponder.Report>askAll(
-                        cluster.registered(), replyTo -> new MirrorResponder.Describe(mirror, replyTo))
+                        cluster.registered(), replyTo -> new MirrorResponder.Describe(mirror, replyTo, checksRetention))
                 .thenApply(answers -> MirrorReports.of(answers.received(), answers.silent()));
     }
 

@@ -3,7 +3,11 @@ package barnabas.broker.mirror;
 import akka.actor.typed.ActorSystem;
 import barnabas.broker.ClusterView;
 import barnabas.broker.ReplicaDirectory;
+import barnabas.config.BrokerConfigLayers;
 import barnabas.events.Events;
+import barnabas.metadata.MetadataImage;
+import barnabas.metadata.MirrorImage;
+import barnabas.mirror.MirrorAccount;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -27,4 +31,21 @@ public record MirrorParts(
         double diskLimit,
         Events events,
         InstantSource clock,
-        Executor blocking) {}
+        Executor blocking,
+        EarlierSchemaIds earlierSchemaIds) {
+    /** The account of a mirror at this moment. */
+    public MirrorAccount account(MirrorImage mirror, MirrorReports reports) {
+        MetadataImage image = cluster.image();
+        return new MirrorAccount(
+                image,
+                image.mirrors().getOrDefault(mirror.name(), mirror),
+                reports.partitions(),
+                reports.findings(),
+                clock.millis());
+    }
+
+    /** The defaults of topics. */
+    public BrokerConfigLayers defaults(MetadataImage image) {
+        return image.configLayers(cluster.self(), nodeConfigs);
+    }
+}

@@ -1,5 +1,6 @@
 package barnabas.broker.mirror;
 
+import barnabas.mirror.Findings;
 import barnabas.mirror.PartitionReport;
 import barnabas.model.BrokerId;
 import barnabas.model.TopicPartition;
@@ -21,6 +22,10 @@ public record MirrorReports(
         Findings findings,
         List<String> fileFaults,
         Set<BrokerId> silent) {
+    MirrorReports with(Findings newer) {
+        return new MirrorReports(partitions, newer, fileFaults, silent);
+    }
+
     static MirrorReports of(Map<BrokerId, MirrorResponder.Report> answers, Set<BrokerId> silent) {
         Map<TopicPartition, PartitionReport> partitions = new HashMap<>();
         Findings findings = Findings.NONE;

@@ -10,6 +10,7 @@ import barnabas.group.CopiedOffset;
 import barnabas.group.GroupRequest;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.TopicImage;
+import barnabas.mirror.Findings;
 import barnabas.mirror.PartitionReport;
 import barnabas.model.PartitionId;
 import java.util.List;
@@ -36,7 +37,8 @@ public record MirrorResponder(
     /** @param usedShare 0 if it is not known */
     record DiskUse(double usedShare) implements BrokerService.Message {}
 
-    record Describe(String mirror, ActorRef<Report> replyTo) implements Command {}
+    /** @param checksRetention whether the reports of held copies say if retention is due, which reads their logs (rule Y27) */
+    record Describe(String mirror, ActorRef<Report> replyTo, boolean checksRetention) implements Command {}
 
     /** @param fileFault why this broker cannot use the source's file; null if it can */
     record Report(
@@ -58,7 +60,9 @@ public record MirrorResponder(
                 .onMessage(MeasureDisk.class, measure -> answer(measure.replyTo(), measureDisk()))
                 .onMessage(
                         Describe.class,
-                        describe -> answer(describe.replyTo(), new LocalReports(parts, running).of(describe.mirror())))
+                        describe -> answer(
+                                describe.replyTo(),
+                                new LocalReports(parts, running).of(describe.mirror(), describe.checksRetention())))
                 .onMessage(StoreOffsets.class, store -> answer(store.replyTo(), store(store)))
                 .build();
     }

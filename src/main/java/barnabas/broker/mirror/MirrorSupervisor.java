@@ -12,19 +12,15 @@ import barnabas.events.Event;
 import barnabas.events.EventKind;
 import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MirrorImage;
-import barnabas.mirror.SourceGroups;
-import barnabas.mirror.TopicPlan;
-import barnabas.mirror.TopicProblem;
+import barnabas.metadata.TopicProblem;
+import barnabas.mirror.Findings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +34,7 @@ final class MirrorSupervisor {
         ROUND
     }
 
-    private record RoundEnded(Findings findings, Set<Uuid> gone) implements Command {}
+    private record RoundEnded(MirrorRound.Result result) implements Command {}
 
     private static final Duration ROUND_EVERY = Duration.ofSeconds(5);
 
@@ -56,7 +52,7 @@ final class MirrorSupervisor {
     private @Nullable CompletableFuture<SourceAdmin> admin;
     private Set<Uuid> gone = Set.of();
     private Set<TopicProblem> reported = Set.of();
-    private long groupsCopiedMs = Findings.NEVER;
+    private Findings findings = Findings.NONE;
 
     private MirrorSupervisor(
             ActorContext<Command> context,
@@ -105,51 +101,24 @@ final class MirrorSupervisor {
                 || !parts.cluster().self().equals(parts.cluster().controller())) {
             closeAdmin();
             gone = Set.of();
-            groupsCopiedMs = Findings.NEVER;
             return endRound(Findings.NONE, CHECK_EVERY);
         }
-        groupsCopiedMs = groupsCopiedMs == Findings.NEVER ? parts.clock().millis() : groupsCopiedMs;
-        if (source instanceof Source.Unusable unusable) {
-            return endRound(Findings.failed(unusable.reason()), ROUND_EVERY);
-        }
-        MirrorSync sync = new MirrorSync(parts, controller, image, mirror);
-        Set<Uuid> goneBefore = gone;
+        MirrorRound round = new MirrorRound(new MirrorSync(parts, controller, image, mirror), lastFindings(image));
         context.pipeToSelf(
-                admin((Source.Usable) source).thenCompose(opened -> round(sync, opened, goneBefore)),
-                (ended, failure) -> ended == null
-                        ? new RoundEnded(Findings.failed(SourceAdmin.explain(failure)), Set.of())
-                        : ended);
+                switch (source) {
+                    case Source.Unusable unusable -> round.fail(unusable.reason());
+                    case Source.Usable usable -> round.run(admin(usable), gone);
+                },
+                (result, bug) -> new RoundEnded(Objects.requireNonNull(result, () -> "a round has failed: " + bug)));
         return Behaviors.same();
     }
 
-    private static CompletionStage<RoundEnded> round(MirrorSync sync, SourceAdmin source, Set<Uuid> goneBefore) {
-        return sync.plan(source, goneBefore)
-                .thenCompose(plan -> sync.carryOut(plan)
-                        .thenCompose(problems -> copyOffsets(sync, source, plan, problems))
-                        .thenApply(findings ->
-                                new RoundEnded(findings, Set.copyOf(plan.gone().keySet()))));
-    }
-
-    /** The offsets in a topic that the source has replaced are positions in another log. */
-    private static CompletionStage<Findings> copyOffsets(
-            MirrorSync sync, SourceAdmin source, TopicPlan plan, List<TopicProblem> problems) {
-        long begunMs = sync.parts().clock().millis();
-        return new MirrorBrokers(sync.parts())
-                .reports(sync.mirror().name())
-                .thenCompose(reports -> source.groups(plan.followed()::contains)
-                        .thenCompose(groups -> sync.copyOffsets(groups, reports, false)
-                                .thenApply(errors -> findings(problems, groups, errors, begunMs))))
-                .exceptionally(
-                        failure -> new Findings(SourceAdmin.explain(failure), problems, 0, List.of(), Findings.NEVER));
-    }
-
-    private static Findings findings(
-            List<TopicProblem> problems, SourceGroups groups, Map<String, Errors> errors, long begunMs) {
-        List<String> notCopied = new ArrayList<>(groups.failures());
-        errors.forEach((group, error) -> notCopied.add(MirrorSync.explain(group, error)));
-        boolean hasCopiedAll =
-                groups.failures().isEmpty() && errors.values().stream().allMatch(MirrorSync::hasMoved);
-        return new Findings(null, problems, groups.groups().size(), notCopied, hasCopiedAll ? begunMs : Findings.NEVER);
+    /** A new controller goes on from the stored account. */
+    private Findings lastFindings(MetadataImage image) {
+        Findings last = findings.equals(Findings.NONE) ? Findings.of(image.account(name)) : findings;
+        return last.groupsCopiedMs() == Findings.NEVER
+                ? last.withGroupsCopiedAt(parts.clock().millis())
+                : last;
     }
 
     private CompletableFuture<SourceAdmin> admin(Source.Usable source) {
@@ -169,7 +138,8 @@ final class MirrorSupervisor {
         return Behaviors.same();
     }
 
-    private Behavior<Command> onRoundEnded(RoundEnded ended) {
+    private Behavior<Command> onRoundEnded(RoundEnded message) {
+        MirrorRound.Result ended = message.result();
         gone = ended.gone();
         if (ended.findings().failure() == null) {
             reportRefusedSettings(ended.findings().problems());
@@ -190,9 +160,9 @@ final class MirrorSupervisor {
         reported = Set.copyOf(problems);
     }
 
-    private Behavior<Command> endRound(Findings findings, Duration pause) {
-        groupsCopiedMs = Math.max(groupsCopiedMs, findings.groupsCopiedMs());
-        publish.accept(findings.withGroupsCopiedAt(groupsCopiedMs));
+    private Behavior<Command> endRound(Findings found, Duration pause) {
+        findings = found;
+        publish.accept(found);
         timers.startSingleTimer(Wake.ROUND, pause);
         return Behaviors.same();
     }

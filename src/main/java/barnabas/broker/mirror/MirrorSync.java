@@ -7,9 +7,10 @@ import barnabas.metadata.MetadataImage;
 import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
 import barnabas.metadata.TopicImage;
+import barnabas.metadata.TopicProblem;
+import barnabas.mirror.GroupPlan;
 import barnabas.mirror.SourceGroups;
 import barnabas.mirror.TopicPlan;
-import barnabas.mirror.TopicProblem;
 import barnabas.mirror.TopicSelection;
 import barnabas.model.Outcome;
 import java.time.Duration;
@@ -45,7 +46,7 @@ record MirrorSync(MirrorParts parts, ControllerApi controller, MetadataImage ima
 
     /** @param goneBefore see {@link TopicPlan} */
     CompletionStage<TopicPlan> plan(SourceAdmin source, Set<Uuid> goneBefore) {
-        BrokerConfigLayers defaults = image.configLayers(parts.cluster().self(), parts.nodeConfigs());
+        BrokerConfigLayers defaults = parts.defaults(image);
         return source.describe(
                         new TopicSelection(mirror.topics(), mirror.exclude()),
                         mirrored().keySet())
@@ -57,11 +58,7 @@ record MirrorSync(MirrorParts parts, ControllerApi controller, MetadataImage ima
         List<MirrorChange> changes = new ArrayList<>(plan.additions().values());
         changes.addAll(plan.settingChanges().values());
         changes.addAll(plan.stops());
-        return changes.isEmpty()
-                ? CompletableFuture.completedFuture(plan.problems())
-                : controller
-                        .changeMirrors(changes, CONTROLLER_TIMEOUT)
-                        .thenApply(outcomes -> problems(plan, outcomes.iterator()));
+        return ask(changes).thenApply(outcomes -> problems(plan, outcomes.iterator()));
     }
 
     private static List<TopicProblem> problems(TopicPlan plan, Iterator<Outcome> outcomes) {
@@ -105,6 +102,41 @@ record MirrorSync(MirrorParts parts, ControllerApi controller, MetadataImage ima
                                 .map(group -> group.copy(topics, reports.partitions()))
                                 .toList(),
                         isFinal);
+    }
+
+    CompletionStage<GroupPlan> planGroups(SourceAdmin source, SourceGroups groups) {
+        return source.groupSettings(groups)
+                .thenApplyAsync(
+                        settings -> new GroupPlan(image, mirror.name(), parts.nodeConfigs(), groups, settings),
+                        parts.blocking());
+    }
+
+    /**
+     * Asks the controller for the plan's changes, except for groups that are at work here. Completes with the refusals, by group.
+     *
+     * @param errors of {@link #copyOffsets}
+     */
+    CompletionStage<SortedMap<String, Outcome>> carryOut(GroupPlan plan, Map<String, Errors> errors) {
+        SortedMap<String, MirrorChange> changes = new TreeMap<>(plan.changes());
+        changes.keySet().removeIf(group -> hasMoved(errors.getOrDefault(group, Errors.NONE)));
+        return ask(List.copyOf(changes.values())).thenApply(outcomes -> {
+            SortedMap<String, Outcome> refusals = new TreeMap<>();
+            Iterator<Outcome> next = outcomes.iterator();
+            changes.keySet().forEach(group -> refusals.put(group, next.next()));
+            refusals.values().removeIf(Outcome::succeeded);
+            return refusals;
+        });
+    }
+
+    CompletionStage<List<Outcome>> ask(List<MirrorChange> changes) {
+        return changes.isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : controller.changeMirrors(changes, CONTROLLER_TIMEOUT);
+    }
+
+    static String explain(String group, Outcome refusal) {
+        return "a setting of the group " + group + " is not copied: "
+                + Objects.requireNonNullElse(refusal.message(), refusal.error().message());
     }
 
     /** Whether the group is at work here already, so that waiting would not help. */

@@ -52,6 +52,10 @@ final class PartitionCopier {
     private final Loop loop;
     private final SourceConnection source;
     private final Lag lag = new Lag();
+    private final UsedSchemaIds schemaIds = new UsedSchemaIds();
+
+    /** The source's log start, as far as this log has it or an event has named it. */
+    private long knownStart;
 
     /** Null until the replica has said where its log ends, and again after it has refused a copy. */
     private @Nullable CopyPlan plan;
@@ -86,6 +90,7 @@ final class PartitionCopier {
         this.topic = topic;
         this.target = replica.copyTarget();
         this.epoch = replica.snapshot().leaderEpoch();
+        this.knownStart = replica.snapshot().logStartOffset();
         this.parts = parts;
         this.loop = source.loop();
         this.source = source;
@@ -193,6 +198,7 @@ final class PartitionCopier {
     }
 
     private void append(CopyPlan madeBy, CopyPlan.Append append, Runnable release) {
+        schemaIds.scan(append.batches(), parts.earlierSchemaIds().current());
         CopyTarget.Copy copy = new CopyTarget.Copy(
                 epoch, append.expectedEnd(), append.batches(), append.sourceStart(), append.missedOffsets() > 0);
         target.copy(copy)
@@ -204,14 +210,16 @@ final class PartitionCopier {
 
     private void onCopied(CopyPlan madeBy, CopyPlan.Append append, CopyTarget.Result result) {
         if (result == CopyTarget.Result.COMMITTED) {
+            long deletedTo = Math.min(append.sourceStart(), append.expectedEnd());
+            if (deletedTo > knownStart) {
+                emit(
+                        EventKind.MIRROR_RECORDS_DELETED,
+                        "the source has deleted the offsets " + knownStart + " to " + (deletedTo - 1)
+                                + ", so the copy deletes them too");
+            }
+            knownStart = Math.max(knownStart, append.sourceStart());
             if (append.missedOffsets() > 0) {
-                parts.events()
-                        .emit(Event.of(
-                                        EventKind.MIRROR_RECORDS_MISSED,
-                                        parts.clock().millis(),
-                                        missed(append))
-                                .at(id.topic(), id.partition())
-                                .with("mirror", topic.mirror()));
+                emit(EventKind.MIRROR_RECORDS_MISSED, missed(append));
             }
         } else if (madeBy.equals(plan) && !isClosed) {
             source.unassign(atSource);
@@ -221,6 +229,13 @@ final class PartitionCopier {
                         + " on before they were copied, and the end of an open transaction may be among them");
             }
         }
+    }
+
+    private void emit(EventKind kind, String cause) {
+        parts.events()
+                .emit(Event.of(kind, parts.clock().millis(), cause)
+                        .at(id.topic(), id.partition())
+                        .with("mirror", topic.mirror()));
     }
 
     private static String missed(CopyPlan.Append append) {
@@ -312,10 +327,10 @@ final class PartitionCopier {
     CopyStatus status() {
         lag.onCommitted(target.highWatermark(), loop.nowMs());
         long timestamp = plan == null ? BatchHeader.NO_TIMESTAMP : plan.lastTimestamp();
-        CopyStatus status = lag.status(
-                waitsFor(),
-                loop.nowMs(),
-                timestamp < 0 ? -1 : Math.max(0, parts.clock().millis() - timestamp));
+        // A timestamp in the future says nothing about the age of the copy.
+        long recordAgeMs = timestamp < 0 ? -1 : Math.max(-1, parts.clock().millis() - timestamp);
+        CopyStatus status = lag.status(waitsFor(), loop.nowMs(), recordAgeMs)
+                .withSchemaIds(schemaIds.among(parts.earlierSchemaIds().current()));
         // While a throttle holds back all fetches, nothing shows that a connection was lost.
         boolean isInTouch = lastError == null && loop.nowMs() - copiedMs <= SILENCE_MAX_MS;
         return plan != null && plan.isCopying() && isInTouch ? status : status.notCompared();

@@ -1,15 +1,22 @@
 package barnabas.broker.mirror;
 
 import barnabas.controller.ControllerApi;
+import barnabas.metadata.CopyPosition;
 import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
+import barnabas.metadata.Promotion;
 import barnabas.metadata.TopicImage;
+import barnabas.metadata.TopicProblem;
+import barnabas.mirror.GroupPlan;
+import barnabas.mirror.MirrorAccount;
 import barnabas.mirror.PromotionCheck;
 import barnabas.mirror.SourceGroups;
 import barnabas.mirror.TopicPlan;
-import barnabas.mirror.TopicProblem;
+import barnabas.model.FeatureLevel;
+import barnabas.model.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,7 +107,9 @@ public final class PlannedPromotion {
     }
 
     private Result result() {
-        return new Result(List.copyOf(waitsFor), List.copyOf(notCopied), List.copyOf(failures), isUnconfirmed);
+        List<String> besides = new ArrayList<>(new LinkedHashSet<>(notCopied));
+        besides.removeAll(Set.copyOf(waitsFor));
+        return new Result(List.copyOf(waitsFor), besides, List.copyOf(failures), isUnconfirmed);
     }
 
     /** The ends come last, because a member of a group may also produce until it leaves. */
@@ -116,12 +125,15 @@ public final class PlannedPromotion {
                     List<TopicImage> atSource = check.topics().stream()
                             .filter(topic -> plan.followed().contains(topic.name()))
                             .toList();
-                    return source.ends(atSource).thenCompose(ends -> {
-                        waitsFor.addAll(check.ofEnds(ends));
-                        return isDryRun || !waitsFor.isEmpty()
-                                ? CompletableFuture.completedFuture(noteProblems(plan.problems()))
-                                : copyAndPromote(source, plan, groups);
-                    });
+                    return sync.planGroups(source, groups)
+                            .thenCompose(settings -> source.ends(atSource).thenCompose(ends -> {
+                                waitsFor.addAll(settings.waitsFor());
+                                notCopied.addAll(settings.differences());
+                                waitsFor.addAll(check.ofEnds(ends));
+                                return isDryRun || !waitsFor.isEmpty()
+                                        ? CompletableFuture.completedFuture(noteProblems(plan.problems()))
+                                        : copyAndPromote(source, plan, groups, settings);
+                            }));
                 }));
     }
 
@@ -130,13 +142,13 @@ public final class PlannedPromotion {
     }
 
     private boolean noteProblems(List<TopicProblem> problems) {
-        return notCopied.addAll(problems.stream()
-                .filter(problem -> problem.kind() == TopicProblem.Kind.SETTING && isToBePromoted(problem.topic()))
-                .map(problem -> problem.topic() + ": " + problem.reason())
-                .toList());
+        return notCopied.addAll(TopicProblem.sentences(problems.stream()
+                .filter(problem -> !problem.kind().preventsCopy() && isToBePromoted(problem.topic()))
+                .toList()));
     }
 
-    private CompletionStage<Boolean> copyAndPromote(SourceAdmin source, TopicPlan plan, SourceGroups groups) {
+    private CompletionStage<Boolean> copyAndPromote(
+            SourceAdmin source, TopicPlan plan, SourceGroups groups, GroupPlan settings) {
         return sync.carryOut(plan)
                 .thenCompose(problems -> {
                     noteProblems(problems);
@@ -146,14 +158,35 @@ public final class PlannedPromotion {
                 .thenCompose(errors -> {
                     errors.forEach((group, error) ->
                             (MirrorSync.hasMoved(error) ? notCopied : waitsFor).add(MirrorSync.explain(group, error)));
-                    return waitsFor.isEmpty() ? promote(source, groups) : CompletableFuture.completedFuture(false);
+                    return sync.carryOut(settings, errors);
+                })
+                .thenCompose(refusals -> {
+                    refusals.forEach(
+                            (group, refusal) -> (refusal.error() == Errors.INVALID_CONFIG ? notCopied : waitsFor)
+                                    .add(MirrorSync.explain(group, refusal)));
+                    return waitsFor.isEmpty() ? storeAccount() : CompletableFuture.completedFuture(false);
+                })
+                .thenCompose(isStored -> isStored ? promote(source, groups) : CompletableFuture.completedFuture(false));
+    }
+
+    private CompletionStage<Boolean> storeAccount() {
+        return sync.ask(sync.parts().account(sync.mirror(), reports).allChanges(this::isToBePromoted))
+                .thenApply(outcomes -> {
+                    outcomes.stream()
+                            .filter(outcome -> !outcome.succeeded())
+                            .findFirst()
+                            .ifPresent(refusal -> waitsFor.add(
+                                    "the controller has not stored the mirror's account (" + refusal.error() + ")"));
+                    return waitsFor.isEmpty();
                 });
     }
 
     /** A request that got no answer may be carried out all the same, and a repetition changes nothing. */
     private CompletionStage<Boolean> promote(SourceAdmin source, SourceGroups groups) {
-        List<MirrorChange> change =
-                List.of(new MirrorChange.Promote(sync.mirror().name(), List.copyOf(named)));
+        List<MirrorChange> change = List.of(new MirrorChange.Promote(
+                sync.mirror().name(),
+                List.copyOf(named),
+                new Promotion(false, sync.parts().clock().millis())));
         isUnconfirmed = true;
         return repeat(
                         () -> sync.controller().changeMirrors(change, MirrorSync.CONTROLLER_TIMEOUT),
@@ -180,6 +213,7 @@ public final class PlannedPromotion {
                 .thenCompose(notStored -> {
                     failures.addAll(notStored);
                     return source.ends(check.topics())
+                            .thenCompose(ends -> sync.ask(lateEnds(ends)).thenApply(stored -> ends))
                             .thenCombine(source.groups(topicNames()::contains), (ends, groupsNow) -> {
                                 check.offsetsBeyondReports(ends)
                                         .forEach(offsets -> failures.add(offsets
@@ -188,6 +222,33 @@ public final class PlannedPromotion {
                                 return failures.addAll(PromotionCheck.groupsThatWentOn(groups, groupsNow));
                             });
                 });
+    }
+
+    /** The account has to say that a producer has gone on at the source, also when nobody has kept the command's output. */
+    private List<MirrorChange> lateEnds(Map<TopicPartition, Long> ends) {
+        if (sync.image().featureLevel() < FeatureLevel.MIRROR_ACCOUNTS) {
+            return List.of();
+        }
+        MirrorAccount account = sync.parts().account(sync.mirror(), reports);
+        List<MirrorChange> changes = new ArrayList<>();
+        for (TopicImage topic : check.topics()) {
+            for (CopyPosition before : account.positions(topic)) {
+                long end =
+                        ends.getOrDefault(new TopicPartition(topic.name(), before.partition()), CopyPosition.UNKNOWN);
+                if (end > before.end()) {
+                    CopyPosition late = new CopyPosition(
+                            before.partition(),
+                            before.end(),
+                            before.sourceStart(),
+                            end,
+                            account.nowMs(),
+                            before.levelMs(),
+                            List.of());
+                    changes.add(new MirrorChange.NotePositions(sync.mirror().name(), topic.id(), List.of(late), true));
+                }
+            }
+        }
+        return changes;
     }
 
     private static List<String> notStored(Map<String, Errors> errors) {

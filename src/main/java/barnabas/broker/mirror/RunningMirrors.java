@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import barnabas.controller.ControllerApi;
 import barnabas.metadata.MirrorImage;
 import barnabas.mirror.CopyStatus;
+import barnabas.mirror.Findings;
 import barnabas.model.PartitionId;
 import java.time.Duration;
 import java.util.Map;

@@ -1,13 +1,19 @@
 package barnabas.broker.mirror;
 
+import barnabas.client.net.Security;
 import barnabas.metadata.TopicImage;
+import barnabas.mirror.Findings;
+import barnabas.mirror.SourceGroupSettings;
 import barnabas.mirror.SourceGroups;
+import barnabas.mirror.SourceSettings;
 import barnabas.mirror.SourceTopics;
 import barnabas.model.TopicPartition;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -23,6 +29,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
@@ -39,14 +47,22 @@ import org.jspecify.annotations.Nullable;
 final class SourceAdmin implements AutoCloseable {
     private static final int TIMEOUT_MS = 10_000;
 
+    /** A partition without a leader must not hold up the rounds. */
+    private static final int LOOK_MS = 3_000;
+
     private final Admin admin;
 
     /**
      * Blocks.
      *
-     * @throws KafkaException if the settings cannot be used
+     * @throws RuntimeException if the settings cannot be used, which {@link #explain} turns into a sentence
      */
     SourceAdmin(Source.Usable source) {
+        // Kafka's client asks the OAuth provider too, but reports each of its refusals as "an internal error".
+        Security.Login login = source.connection().security().sasl();
+        if (login != null) {
+            login.proof().toCompletableFuture().join();
+        }
         Map<String, Object> settings = new HashMap<>(source.settings());
         settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
         settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
@@ -112,16 +128,38 @@ final class SourceAdmin implements AutoCloseable {
         } else if (Uuid.ZERO_UUID.equals(topic.topicId())) {
             found.refusals().put(topic.name(), "it has no topic id at the source");
         } else {
-            Map<String, String> settings = config.entries().stream()
-                    .filter(entry -> entry.value() != null)
-                    .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
             found.topics()
                     .put(
                             topic.name(),
                             new SourceTopics.Topic(
-                                    topic.topicId(), topic.partitions().size(), settings));
+                                    topic.topicId(),
+                                    topic.partitions().size(),
+                                    topic.partitions().isEmpty()
+                                            ? 0
+                                            : topic.partitions()
+                                                    .getFirst()
+                                                    .replicas()
+                                                    .size(),
+                                    settings(config, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)));
         }
         return found;
+    }
+
+    /** @param own the source of the values that are set for the topic or the group itself */
+    static SourceSettings settings(Config config, ConfigEntry.ConfigSource own) {
+        SourceSettings settings = new SourceSettings(new HashMap<>(), new HashSet<>(), new HashSet<>());
+        for (ConfigEntry entry : config.entries()) {
+            if (entry.value() != null) {
+                settings.values().put(entry.name(), entry.value());
+                if (entry.source() == own) {
+                    settings.explicit().add(entry.name());
+                }
+                if (!entry.isDefault()) {
+                    settings.changed().add(entry.name());
+                }
+            }
+        }
+        return settings;
     }
 
     private static SourceTopics addRefusal(String topic, Throwable failure, SourceTopics found) {
@@ -147,21 +185,55 @@ final class SourceAdmin implements AutoCloseable {
         return new GroupsQuery(admin, topics, true).run(true);
     }
 
+    CompletionStage<SourceGroupSettings> groupSettings(SourceGroups groups) {
+        return new GroupSettingsQuery(admin).run(groups);
+    }
+
+    /**
+     * Where these partitions begin and end. One that the source does not name soon is left out, so the stage never fails.
+     *
+     * @param partitions with the ids that their topics have here
+     */
+    CompletionStage<List<Findings.SourceEnd>> look(Map<TopicPartition, Uuid> partitions, long nowMs) {
+        Function<TopicPartition, CompletionStage<Long>> starts =
+                offsets(partitions.keySet(), OffsetSpec.earliest(), LOOK_MS);
+        Function<TopicPartition, CompletionStage<Long>> ends =
+                offsets(partitions.keySet(), OffsetSpec.latest(), LOOK_MS);
+        List<CompletionStage<List<Findings.SourceEnd>>> seen = new ArrayList<>();
+        partitions.forEach((partition, topicId) -> seen.add(starts.apply(partition)
+                .thenCombine(
+                        ends.apply(partition),
+                        (start, end) ->
+                                List.of(new Findings.SourceEnd(topicId, partition.partition(), start, end, nowMs)))
+                .exceptionally(failure -> List.of())));
+        return Stages.all(seen)
+                .thenApply(all -> all.stream().flatMap(List::stream).toList());
+    }
+
+    private Function<TopicPartition, CompletionStage<Long>> offsets(
+            Set<TopicPartition> partitions, OffsetSpec wanted, int timeoutMs) {
+        ListOffsetsResult result = admin.listOffsets(
+                partitions.stream().collect(Collectors.toMap(SourceAdmin::ofKafka, partition -> wanted)),
+                new ListOffsetsOptions().timeoutMs(timeoutMs));
+        return partition -> result.partitionResult(ofKafka(partition))
+                .toCompletionStage()
+                .thenApply(ListOffsetsResult.ListOffsetsResultInfo::offset);
+    }
+
+    private static org.apache.kafka.common.TopicPartition ofKafka(TopicPartition partition) {
+        return new org.apache.kafka.common.TopicPartition(partition.topic(), partition.partition());
+    }
+
     /** The high watermarks of the partitions that these copies have. */
     CompletionStage<Map<TopicPartition, Long>> ends(Collection<TopicImage> topics) {
-        Map<org.apache.kafka.common.TopicPartition, OffsetSpec> asked = new HashMap<>();
-        topics.forEach(topic -> topic.partitions()
-                .forEach(each -> asked.put(
-                        new org.apache.kafka.common.TopicPartition(topic.name(), each.partition()),
-                        OffsetSpec.latest())));
-        return admin.listOffsets(asked)
-                .all()
-                .toCompletionStage()
-                .thenApply(ends -> ends.entrySet().stream()
-                        .collect(Collectors.toMap(
-                                end -> new TopicPartition(
-                                        end.getKey().topic(), end.getKey().partition()),
-                                end -> end.getValue().offset())));
+        Set<TopicPartition> partitions = new HashSet<>();
+        topics.forEach(topic ->
+                topic.partitions().forEach(each -> partitions.add(new TopicPartition(topic.name(), each.partition()))));
+        Function<TopicPartition, CompletionStage<Long>> ends = offsets(partitions, OffsetSpec.latest(), TIMEOUT_MS);
+        return Stages.all(partitions.stream()
+                        .map(each -> ends.apply(each).thenApply(end -> Map.entry(each, end)))
+                        .toList())
+                .thenApply(all -> all.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     /** Runs {@code work} with a client of its own. Never blocks. */

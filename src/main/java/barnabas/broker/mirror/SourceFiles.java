@@ -1,6 +1,8 @@
 package barnabas.broker.mirror;
 
 import barnabas.client.net.ConnectionOptions;
+import barnabas.client.net.OwnTokenSettings;
+import barnabas.client.net.Security;
 import barnabas.client.net.SecuritySettings;
 import barnabas.input.ClientProperties;
 import barnabas.input.ShellWords;
@@ -11,11 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,11 +57,18 @@ public record SourceFiles(Path folder, int batchBytesMax) {
             return unusable(file, "it has a backslash that begins no valid escape");
         }
         try {
-            Map<String, String> settings = ClientProperties.of(written, Map.of());
+            Map<String, String> settings = OwnTokenSettings.prepare(ClientProperties.of(written, Map.of()));
             settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, "barnabas-mirror-" + mirror);
             if (settings.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "")
                     .isBlank()) {
                 return unusable(file, "bootstrap.servers is not set");
+            }
+            String lack = missingLogin(settings);
+            if (lack != null) {
+                return unusable(
+                        file,
+                        lack + ". A mirror logs in with a certificate, or with one of these mechanisms: "
+                                + String.join(", ", SecuritySettings.MECHANISMS));
             }
             return known instanceof Source.Usable usable && usable.settings().equals(settings)
                     ? known
@@ -67,6 +79,52 @@ public record SourceFiles(Path folder, int batchBytesMax) {
                     withoutText(invalid, written) + ". On the broker's machine, `barnabas topic list --client-config "
                             + ShellWords.quoted(file.toString()) + "` shows the details");
         }
+    }
+
+    /** Why this broker cannot log in as the file says, as with Kerberos or with Amazon's IAM; null if it can. */
+    private static @Nullable String missingLogin(Map<String, String> settings) {
+        if (!Set.of("SASL_SSL", "SASL_PLAINTEXT")
+                .contains(settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, ""))) {
+            return null;
+        }
+        String mechanism = settings.getOrDefault(SaslConfigs.SASL_MECHANISM, SaslConfigs.DEFAULT_SASL_MECHANISM);
+        if (!SecuritySettings.MECHANISMS.contains(mechanism)) {
+            return SaslConfigs.SASL_MECHANISM + " is missing, or is not supported";
+        }
+        if (mechanism.equals(OAuthBearerLoginModule.OAUTHBEARER_MECHANISM)
+                && !OwnTokenSettings.haveProvider(settings)
+                && !settings.containsKey(SaslConfigs.SASL_JAAS_CONFIG)) {
+            return SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL + " is not set";
+        }
+        return Stream.of(SaslConfigs.SASL_LOGIN_CALLBACK_HANDLER_CLASS, SaslConfigs.SASL_CLIENT_CALLBACK_HANDLER_CLASS)
+                .filter(name -> settings.containsKey(name) && !isKnownClass(settings.getOrDefault(name, "")))
+                .map(name -> name + " names a class that the broker does not have")
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isKnownClass(String name) {
+        return SourceFiles.class.getClassLoader().getResource(name.strip().replace('.', '/') + ".class") != null;
+    }
+
+    /** The provider's URL is text of the file, and the errors of kafka-clients quote it. */
+    private static Security withoutUrl(Security security, Map<String, String> settings) {
+        Security.Login login = security.sasl();
+        if (login == null || !OwnTokenSettings.haveProvider(settings)) {
+            return security;
+        }
+        String name = SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL;
+        String url = settings.getOrDefault(name, "").strip();
+        return new Security(
+                security.tls(),
+                () -> login.proof().exceptionally(failure -> {
+                    Throwable cause = Stages.cause(failure);
+                    String text = String.valueOf(cause.getMessage());
+                    String safe = text.replace(url, name);
+                    throw cause instanceof SaslAuthenticationException
+                            ? new SaslAuthenticationException(safe)
+                            : new KafkaException(safe);
+                }));
     }
 
     private static Source unusable(Path file, String reason) {
@@ -112,7 +170,7 @@ public record SourceFiles(Path folder, int batchBytesMax) {
                 /* bootstrapTimeout= */ CONNECT_TIMEOUT,
                 STALL_AFTER,
                 (int) Math.min(Integer.MAX_VALUE, (long) batchBytesMax + FetchedBytes.MAX),
-                SecuritySettings.of(values),
+                withoutUrl(SecuritySettings.of(values), settings),
                 /* createTopics= */ false,
                 Map.of());
     }

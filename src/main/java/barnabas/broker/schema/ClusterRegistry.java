@@ -12,6 +12,7 @@ import barnabas.model.InternalTopicNames;
 import barnabas.model.Outcome;
 import barnabas.schema.Registry;
 import barnabas.schema.SchemaError;
+import barnabas.schema.SchemaIds;
 import barnabas.schema.SchemaRequest;
 import barnabas.schema.SchemaResponse;
 import barnabas.schema.SchemaResponse.Interrupted;
@@ -157,7 +158,7 @@ public final class ClusterRegistry implements RegistryApi {
             return CompletableFuture.completedFuture(new NotServing());
         }
         List<Registry.Answer> ofEmptyRegistry =
-                new Registry(Long.MAX_VALUE).on(0, request).answers();
+                new Registry(Long.MAX_VALUE, SchemaIds.COUNTED).on(0, request).answers();
         if (ofEmptyRegistry.isEmpty()) {
             return api.createSchemaTopic(PATIENCE).thenApply(ClusterRegistry::afterCreation);
         }

@@ -34,14 +34,16 @@ final class MirrorListCommand extends Subcommand {
     }
 
     private static String table(Mirrors all) {
-        Table table = new Table("MIRROR", "SOURCE", "MIRRORED-TOPICS", "PROMOTED-TOPICS", "STOPPED-PARTITIONS");
+        Table table = new Table(
+                "MIRROR", "SOURCE", "MIRRORED-TOPICS", "PROMOTED-TOPICS", "STOPPED-PARTITIONS", "SOURCE-STATE");
         all.mirrors()
                 .forEach(mirror -> table.row(
                         mirror.name(),
                         mirror.sourceClusterId(),
                         mirror.mirroredTopics(),
                         mirror.promotedTopics(),
-                        mirror.stoppedPartitions()));
+                        mirror.stoppedPartitions(),
+                        mirror.sourceState()));
         return table.toString();
     }
 }

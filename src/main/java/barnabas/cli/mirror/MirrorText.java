@@ -9,12 +9,15 @@ import barnabas.management.mirrors.MirrorViews.CopyProgress;
 import barnabas.management.mirrors.MirrorViews.Mirror;
 import barnabas.management.mirrors.MirrorViews.MirrorPartition;
 import barnabas.management.mirrors.MirrorViews.MirrorSummary;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the state of a mirror for people. */
@@ -23,23 +26,22 @@ final class MirrorText {
 
     static String of(Mirror described) {
         List<String> lines = new ArrayList<>(List.of(headline(described.mirror())));
-        if (described.partitions().stream().anyMatch(partition -> partition.lag() != null)) {
-            lines.add(progress(described));
+        if (described.mirror().mirroredTopics() > 0) {
+            lines.add(described.progress().summary());
+            progress(described).ifPresent(lines::add);
         }
-        if (described.progress().lagSeconds() != null) {
-            lines.add("A forced promotion would lose the records of the last "
-                    + seconds(described.progress().lagSeconds()) + " s.");
-        }
+        described
+                .promotions()
+                .forEach(promotion -> lines.add(
+                        "Promoted at " + Instant.ofEpochMilli(promotion.atMs()).truncatedTo(ChronoUnit.SECONDS) + ": "
+                                + String.join(", ", promotion.topics()) + ". " + promotion.summary()));
         lines.addAll(described.fileFaults());
         if (described.sourceFailure() != null) {
             lines.add("It copies no topics, settings or offsets now: " + described.sourceFailure());
         }
-        described
-                .problems()
-                .forEach(problem -> lines.add(problem.topic() + " (" + problem.kind() + "): " + problem.reason()));
-        if (described.groups() > 0) {
-            lines.add("Groups with offsets in these topics: " + described.groups() + ". These were copied "
-                    + seconds(described.groupsAgeSeconds()) + " s ago.");
+        lines.addAll(MirrorViews.MirrorProblem.sentences(described.problems()));
+        if (!described.mirror().promoted()) {
+            lines.add(groups(described));
         }
         described.groupProblems().forEach(problem -> lines.add("  " + problem));
         if (!described.silentBrokers().isEmpty()) {
@@ -51,33 +53,43 @@ final class MirrorText {
 
     static String headline(MirrorSummary mirror) {
         Long throttle = mirror.throttle();
-        return "The mirror " + mirror.name() + (mirror.promoted() ? " has copied" : " copies") + " the topics '"
+        return "The mirror " + mirror.name() + (mirror.promoted() ? " is promoted, and had selected" : " copies")
+                + " the topics '"
                 + mirror.topics() + "'" + (mirror.exclude().isEmpty() ? "" : " except '" + mirror.exclude() + "'")
                 + " of the cluster " + mirror.sourceClusterId() + "."
-                + (throttle == null
+                + (throttle == null || mirror.promoted()
                         ? ""
                         : throttle == 0
                                 ? " It is paused."
                                 : " Each broker fetches up to " + Sizes.rounded(throttle) + " per second.");
     }
 
-    private static String progress(Mirror mirror) {
-        CopyProgress progress = mirror.progress();
-        long notCopying = mirror.partitions().stream()
-                .filter(partition ->
-                        Set.of(MirrorViews.WAITING, MirrorViews.STOPPED).contains(partition.state()))
-                .count();
-        String caveat = notCopying == 0 ? "" : " Partitions that wait or have stopped: " + notCopying + ".";
-        if (progress.lag() == 0) {
-            return "It has copied all records that it knows of." + caveat;
+    private static String groups(Mirror mirror) {
+        if (mirror.groups() == null) {
+            return "Groups with offsets in these topics: unknown.";
         }
-        long all = progress.copiedOffsets() + progress.lag();
+        String count = mirror.sourceFailure() == null
+                ? mirror.groups().toString()
+                : "unknown. The last known number is " + mirror.groups() + ", from "
+                        + seconds(mirror.sourceAgeSeconds()) + " s ago";
+        return "Groups with offsets in these topics: " + count + "."
+                + (mirror.groups() == 0 ? "" : " These were copied " + seconds(mirror.groupsAgeSeconds()) + " s ago.");
+    }
+
+    /** Empty if there is nothing to wait for, or if that is unknown. */
+    private static Optional<String> progress(Mirror mirror) {
+        CopyProgress progress = mirror.progress();
+        Long lag = progress.lag();
+        if (lag == null || lag == 0) {
+            return Optional.empty();
+        }
+        long all = progress.copiedOffsets() + lag;
         Long seconds = progress.secondsLeft();
-        return "It has copied " + (int) (100.0 * progress.copiedOffsets() / all) + " % of " + all + " offsets. "
-                + (seconds == null
-                        ? "The time left is not known, because the lag has not shrunk lately."
-                        : "About " + Durations.rounded(seconds) + " are left.")
-                + caveat;
+        return Optional.of(
+                "It has copied " + (int) (100.0 * progress.copiedOffsets() / all) + " % of " + all + " offsets. "
+                        + (seconds == null
+                                ? "The time left is not known, because the lag has not shrunk lately."
+                                : "About " + Durations.rounded(seconds) + " are left."));
     }
 
     static String table(List<MirrorPartition> partitions) {
@@ -90,8 +102,18 @@ final class MirrorText {
                 orDash(each.sourceEnd()),
                 orDash(each.lag()),
                 seconds(each.lagSeconds()),
-                Objects.requireNonNullElse(each.reason(), "")));
+                Stream.of(each.reason(), lastKnown(each))
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.joining("; "))));
         return table.toString();
+    }
+
+    private static @Nullable String lastKnown(MirrorPartition partition) {
+        MirrorViews.LastLag last = partition.lastKnown();
+        return partition.lag() != null || last == null
+                ? null
+                : "copied up to " + partition.copiedEnd() + ", last known lag " + last.offsets() + " ("
+                        + seconds(last.ageSeconds()) + " s old)";
     }
 
     private static String seconds(@Nullable Double seconds) {

@@ -16,8 +16,7 @@ final class PromotionText {
             "users: create them with `barnabas user create`",
             "ACLs: create them with `barnabas acl`",
             "quotas: set them with `barnabas quota`",
-            "schemas: copy them with `barnabas schema import`",
-            "the settings of groups, and each topic's min.insync.replicas and flush settings");
+            "schemas: copy them with `barnabas schema import`");
 
     private static final String FORCED = """
             This is the last known state. Records that were not copied stay at the source.
@@ -28,8 +27,17 @@ final class PromotionText {
     private PromotionText() {}
 
     static String of(Promotion promotion, boolean isForced) {
+        MirrorViews.PromotionLoss loss = promotion.loss();
         return (isForced ? MirrorText.table(promotion.partitions()) + "\n" + FORCED : "")
-                + list("Not copied:", promotion.notCopied());
+                + (loss == null ? "" : loss.summary() + "\n")
+                + differences(promotion);
+    }
+
+    private static String differences(Promotion promotion) {
+        return list(
+                "Not copied:",
+                Stream.concat(promotion.notCopied().stream(), NEVER_COPIED.stream())
+                        .toList());
     }
 
     static String ofSuccess(Promotion promotion) {
@@ -47,11 +55,7 @@ final class PromotionText {
                 ? "A promotion would not have to wait.\n"
                 : list("A promotion would wait, because:", promotion.waitsFor());
         return (isForced ? MirrorText.table(promotion.partitions()) + "\n" + FORCED : verdict)
-                + "\n"
-                + list(
-                        "Not copied:",
-                        Stream.concat(promotion.notCopied().stream(), NEVER_COPIED.stream())
-                                .toList())
+                + promotion.progress().summary() + "\n\n" + differences(promotion)
                 + "\nNothing was changed.\n";
     }
 

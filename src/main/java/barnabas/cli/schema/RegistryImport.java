@@ -7,6 +7,7 @@ import barnabas.cli.schema.RegistryContent.Version;
 import barnabas.events.Printable;
 import barnabas.schema.Mode;
 import barnabas.schema.SchemaError;
+import barnabas.schema.SchemaIds;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayDeque;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -187,9 +189,14 @@ final class RegistryImport {
         return RegistryClient.pathOf(key.subject()) + "/versions/" + key.version();
     }
 
-    /** Raises the highest id, and ends the mode IMPORT. The modes of subjects come last, because they could forbid the rest. */
-    void finish() throws InterruptedException {
-        target.send("PUT", "/mode", Map.of("mode", Mode.READWRITE, "maxId", source.maxId()))
+    /**
+     * Raises the highest id, and ends the mode IMPORT. The modes of subjects come last, because they could forbid the rest.
+     *
+     * @param mayBeOutdated whether the source may have given out further ids, which records here may have (rule R23)
+     */
+    void finish(boolean mayBeOutdated) throws InterruptedException {
+        int maxId = mayBeOutdated ? SchemaIds.blockAbove(source.maxId(), new Random()) : source.maxId();
+        target.send("PUT", "/mode", Map.of("mode", Mode.READWRITE, "maxId", maxId))
                 .orFail();
         for (Subject subject : source.subjects()) {
             if (subject.mode() != null

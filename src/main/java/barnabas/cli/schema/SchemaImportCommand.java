@@ -75,7 +75,7 @@ final class SchemaImportCommand extends Subcommand {
         int copied = copy.copy(force);
         boolean finishes = finish && (force || copy.problems().isEmpty());
         if (finishes) {
-            copy.finish();
+            copy.finish(isFromFile());
         }
         copy.problems().forEach(terminal.err()::println);
         terminal.print("The registry has " + copied + " of the source's " + source.versionCount()
@@ -88,8 +88,12 @@ final class SchemaImportCommand extends Subcommand {
         return copy.problems().isEmpty() ? 0 : CommandFailure.FAILED;
     }
 
+    private boolean isFromFile() {
+        return !from.contains("://");
+    }
+
     private RegistryContent readSource() throws InterruptedException {
-        if (!from.contains("://")) {
+        if (isFromFile()) {
             return ExportFile.read(Path.of(from));
         }
         RegistryClient.Login login = new RegistryClient.Login("--from", from, fromUser, PASSWORD);

@@ -17,7 +17,9 @@ import org.apache.kafka.common.security.ssl.SslFactory;
 
 /** Reads the settings of TLS and SASL. The code of kafka-clients reads stores, certificates and JAAS entries. */
 public final class SecuritySettings {
-    private static final Set<String> PASSWORD_MECHANISMS = Set.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
+    /** The values of {@code sasl.mechanism} that work. */
+    public static final List<String> MECHANISMS = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER");
+
     private static final Set<String> USED = Set.of(
             CommonClientConfigs.SECURITY_PROTOCOL_CONFIG,
             SaslConfigs.SASL_MECHANISM,
@@ -67,7 +69,7 @@ public final class SecuritySettings {
     private static Security.Login login(Map<String, Object> values) {
         String mechanism = String.valueOf(values.get(SaslConfigs.SASL_MECHANISM));
         boolean byToken = mechanism.equals(OAuthBearerLoginModule.OAUTHBEARER_MECHANISM);
-        if (!byToken && !PASSWORD_MECHANISMS.contains(mechanism)) {
+        if (!MECHANISMS.contains(mechanism)) {
             throw new IllegalArgumentException("sasl.mechanism=" + mechanism
                     + " is not supported: use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER");
         }

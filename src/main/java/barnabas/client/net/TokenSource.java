@@ -32,7 +32,7 @@ import org.apache.kafka.common.utils.Utils;
  */
 public record TokenSource(Map<String, Object> settings, List<AppConfigurationEntry> jaas) implements TokenLogin.Source {
     /** kafka-clients has no limits by default. */
-    private static final int TIMEOUT_MS = 5000;
+    static final int TIMEOUT_MS = 5000;
 
     private static final String FAILURE_PREFIX = "cannot get a token for OAUTHBEARER: ";
 
@@ -61,7 +61,7 @@ public record TokenSource(Map<String, Object> settings, List<AppConfigurationEnt
     }
 
     /** Without a configured class, kafka-clients would ignore the provider and send a token without a signature. */
-    public Class<?> handlerClass() {
+    private Class<?> handlerClass() {
         Object configured = settings.get(SaslConfigs.SASL_LOGIN_CALLBACK_HANDLER_CLASS);
         if (configured != null) {
             return (Class<?>) configured;

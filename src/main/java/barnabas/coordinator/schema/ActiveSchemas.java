@@ -12,6 +12,7 @@ import barnabas.records.LogRecord;
 import barnabas.schema.Analysis;
 import barnabas.schema.Registry;
 import barnabas.schema.SchemaError;
+import barnabas.schema.SchemaIds;
 import barnabas.schema.SchemaRecord;
 import barnabas.schema.SchemaRefusal;
 import barnabas.schema.SchemaRequest;
@@ -38,7 +39,7 @@ public final class ActiveSchemas implements StateMachine<SchemaRequest, SchemaRe
      * @param bytesMax the setting {@code schemas.bytes}
      * @param analyses one thread, so that only one schema at a time needs memory for its analysis (rule R5)
      */
-    public record Parts(long bytesMax, Executor analyses) implements StateMachine.Factory {
+    public record Parts(long bytesMax, SchemaIds ids, Executor analyses) implements StateMachine.Factory {
         @Override
         public StateMachine<?, ?, ?> create(Lead lead) {
             return new ActiveSchemas(lead, this);
@@ -54,7 +55,7 @@ public final class ActiveSchemas implements StateMachine<SchemaRequest, SchemaRe
     private ActiveSchemas(Lead lead, Parts parts) {
         this.lead = lead;
         this.analyses = parts.analyses();
-        this.registry = new Registry(parts.bytesMax());
+        this.registry = new Registry(parts.bytesMax(), parts.ids());
         this.runtime = new CoordinatorRuntime<>("schemas", this, new PipelinedQueue<>(), lead);
     }
 

@@ -136,6 +136,8 @@ public final class ProducerStates {
 
     private OpenTransactions transactions = new OpenTransactions();
 
+    private long purgedBelow;
+
     /** {@link ProducerLimits} creates these. */
     ProducerStates(int producersMax, Supplier<Duration> expiry, ProducerMemory.LogAccount memory) {
         this.producersMax = producersMax;
@@ -199,7 +201,10 @@ public final class ProducerStates {
      * @param marker the end of a transaction that the batch contains; null for all other batches
      */
     public void replay(BatchHeader header, @Nullable EndMarker marker) {
-        if (header.isPromotion()) {
+        if (header.isPurge()) {
+            purgedBelow = header.baseOffset();
+        }
+        if (header.isPromotion() || header.isPurge()) {
             forgetAll(header.baseOffset());
         }
         if (!header.hasProducerId() || (header.isControl() && marker == null)) {
@@ -220,11 +225,14 @@ public final class ProducerStates {
         }
     }
 
-    /** Rule Y18: both clusters count producer ids from 0, so a new batch would pass for a repetition of the source's. */
-    private void forgetAll(long promotionOffset) {
+    /**
+     * After a promotion, a new batch would pass for a repetition of the source's, because both clusters count producer ids from 0
+     * (rule Y18). After a purge, no batch of these producers is left (rule Y11).
+     */
+    private void forgetAll(long offset) {
         producers.values().stream()
                 .filter(ProducerEntry::hasTransaction)
-                .forEach(open -> transactions.ended(open.transactionStart(), promotionOffset));
+                .forEach(open -> transactions.ended(open.transactionStart(), offset));
         producers.clear();
         setUsedBytes(0);
     }
@@ -327,6 +335,11 @@ public final class ProducerStates {
      */
     public long lastStableOffset(long highWatermark) {
         return transactions.lastStableOffset(highWatermark);
+    }
+
+    /** The offset of the last purge that was replayed, or 0. Nothing says any more which records below it were aborted. */
+    public long purgedBelow() {
+        return purgedBelow;
     }
 
     /** Sequences wrap from {@link Integer#MAX_VALUE} to 0. */

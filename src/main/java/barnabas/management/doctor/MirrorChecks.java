@@ -8,7 +8,7 @@ import barnabas.management.mirrors.MirrorViews.MirrorPartition;
 import barnabas.management.mirrors.MirrorViews.MirrorSummary;
 import java.net.HttpURLConnection;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -50,8 +50,28 @@ record MirrorChecks(DoctorReport findings) {
                 .forEach(problem -> findings.addProblem(
                         what,
                         Printable.of(problem.topic() + " is not copied: " + problem.reason()),
-                        "remove the cause, or exclude the topic with `barnabas mirror set`"));
+                        mirror.mirror().promoted()
+                                ? "copy it with another mirror, and delete this one"
+                                : "remove the cause, or exclude the topic with `barnabas mirror set`"));
+        mirror.problems().stream()
+                .filter(problem -> problem.kind().equals(MirrorViews.SCHEMA_CONFLICT))
+                .limit(NAMED_MAX)
+                .forEach(problem -> findings.addProblem(
+                        what,
+                        Printable.of(problem.topic() + ": " + problem.reason()),
+                        "do that before applications read the topic here"));
+        if (mirror.sourceFailure() != null) {
+            findings.addProblem(
+                    what,
+                    Printable.of(mirror.sourceFailure()),
+                    "bring the source back, or promote the mirror with --force if it is lost");
+        }
         checkPartitions(what, describe, mirror.partitions());
+        mirror.promotions().stream()
+                .filter(promotion -> !Objects.equals(promotion.lostSeconds(), 0.0))
+                .limit(NAMED_MAX)
+                .forEach(promotion -> findings.addNote(
+                        what, promotion.summary(), describe + " shows each partition, until you delete the mirror"));
         if (mirror.groupsAgeSeconds() != null && mirror.groupsAgeSeconds() > LAG_MAX_SECONDS) {
             findings.addProblem(
                     what,
@@ -61,6 +81,8 @@ record MirrorChecks(DoctorReport findings) {
         }
         if (findings.all().size() == before) {
             findings.addOk(what, summary(mirror));
+        } else if (mirror.mirror().mirroredTopics() > 0) {
+            findings.addNote(what, summary(mirror), describe + " shows each partition");
         }
     }
 
@@ -101,10 +123,7 @@ record MirrorChecks(DoctorReport findings) {
     }
 
     private static String summary(Mirror mirror) {
-        Double lag = mirror.progress().lagSeconds();
-        return "topics that it copies: " + mirror.mirror().mirroredTopics()
-                + (lag == null
-                        ? ""
-                        : String.format(Locale.ROOT, "; a forced promotion would lose the last %.1f s", lag));
+        return "topics that it copies: " + mirror.mirror().mirroredTopics() + ". "
+                + mirror.progress().summary();
     }
 }

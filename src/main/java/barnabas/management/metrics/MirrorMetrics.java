@@ -6,6 +6,7 @@ import barnabas.management.mirrors.MirrorViews.MirrorPartition;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Metrics on mirrors (rule Y24). Only leaders report on a partition, and only the controller on the groups. */
@@ -46,23 +47,53 @@ final class MirrorMetrics {
                     led.stream().filter(each -> each.state().equals(state)).count(),
                     labels.add("state", state));
         }
-        led.stream()
-                .map(MirrorPartition::lagSeconds)
+        // A sum that leaves out a partition would show what is unknown as zero.
+        if (led.stream().allMatch(each -> each.lagSeconds() != null)) {
+            families.gauge(
+                    "barnabas_mirror_lag_seconds",
+                    "A forced promotion would lose the records of this time, in the partition that is furthest behind.",
+                    led.stream()
+                            .map(MirrorPartition::lagSeconds)
+                            .filter(Objects::nonNull)
+                            .mapToDouble(Double::doubleValue)
+                            .max()
+                            .orElseThrow(),
+                    labels);
+        }
+        List<MirrorViews.LastLag> lags = led.stream()
+                .map(MirrorPartition::lastKnown)
                 .filter(Objects::nonNull)
-                .max(Double::compare)
-                .ifPresent(seconds -> families.gauge(
-                        "barnabas_mirror_lag_seconds",
-                        "A forced promotion would lose the records of this time, in the partition that is furthest behind.",
-                        seconds,
-                        labels));
-        led.stream()
-                .map(MirrorPartition::lag)
-                .filter(Objects::nonNull)
-                .reduce(Long::sum)
-                .ifPresent(offsets -> families.gauge(
-                        "barnabas_mirror_lag_offsets",
-                        "Offsets that the source had at its last response, and that are not copied.",
-                        offsets,
-                        labels));
+                .toList();
+        if (lags.size() == led.size()) {
+            addLastLags(
+                    families,
+                    labels,
+                    lags,
+                    Set.of(MirrorViews.PROMOTING, MirrorViews.PROMOTED)
+                            .contains(led.getFirst().state()));
+        }
+    }
+
+    private static void addLastLags(
+            Families families, Labels labels, List<MirrorViews.LastLag> lags, boolean isPromoted) {
+        long offsets = lags.stream().mapToLong(MirrorViews.LastLag::offsets).sum();
+        if (isPromoted) {
+            families.gauge(
+                    "barnabas_mirror_lost_offsets",
+                    "Offsets that the source was last seen to have, and that were not copied before the promotion.",
+                    offsets,
+                    labels);
+            return;
+        }
+        families.gauge(
+                "barnabas_mirror_lag_offsets",
+                "Offsets that the source had when it was last seen, and that are not copied.",
+                offsets,
+                labels);
+        families.gauge(
+                "barnabas_mirror_source_age_seconds",
+                "Time since the source's end was last seen, in the partition where that is longest ago.",
+                lags.stream().mapToDouble(MirrorViews.LastLag::ageSeconds).max().orElseThrow(),
+                labels);
     }
 }

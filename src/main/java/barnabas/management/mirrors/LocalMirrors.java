@@ -6,6 +6,7 @@ import barnabas.broker.mirror.MirrorReports;
 import barnabas.broker.mirror.RunningMirrors;
 import barnabas.management.mirrors.MirrorViews.MirrorPartition;
 import barnabas.metadata.MirrorImage;
+import barnabas.mirror.Findings;
 import barnabas.model.TopicPartition;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +41,7 @@ public record LocalMirrors(MirrorParts parts, RunningMirrors running) {
     }
 
     private Part part(MirrorImage mirror, MirrorReports reports) {
-        MirrorViews.Mirror described = MirrorDescription.of(
-                parts.cluster().image(), mirror, reports, parts.clock().millis());
+        MirrorViews.Mirror described = new MirrorDescription(parts, mirror, reports).describe(reports);
         return new Part(
                 mirror.name(),
                 described.partitions().stream()
@@ -49,6 +49,6 @@ public record LocalMirrors(MirrorParts parts, RunningMirrors running) {
                                 reports.partitions().containsKey(new TopicPartition(each.topic(), each.partition())))
                         .toList(),
                 running.fetchedBytes(mirror.name()),
-                described.groupsAgeSeconds());
+                reports.findings().equals(Findings.NONE) ? null : described.groupsAgeSeconds());
     }
 }

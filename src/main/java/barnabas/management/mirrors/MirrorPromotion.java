@@ -10,33 +10,42 @@ import barnabas.broker.mirror.PlannedPromotion;
 import barnabas.management.http.ControllerRequests;
 import barnabas.management.http.Json;
 import barnabas.management.http.Refusal;
-import barnabas.management.mirrors.MirrorViews.MirrorPartition;
 import barnabas.metadata.MirrorChange;
 import barnabas.metadata.MirrorImage;
+import barnabas.metadata.Promotion;
+import barnabas.metadata.TopicImage;
+import barnabas.mirror.ForcedPromotion;
+import barnabas.mirror.MirrorAccount;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Promotes topics of a mirror, by force (rule Y20) or if nothing would be lost (rule Y19). */
 record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorImage mirror, PromotionRequest asked) {
     CompletionStage<HttpResponse> promote(HttpRequest request) {
         requireKnownTopics();
         return new MirrorBrokers(parts)
-                .reports(mirror.name())
+                .reports(mirror.name(), asked.force())
                 .thenComposeAsync(
                         reports -> {
-                            List<MirrorPartition> before = MirrorDescription.of(
-                                            parts.cluster().image(),
-                                            mirror,
-                                            reports,
-                                            parts.clock().millis())
-                                    .partitions()
-                                    .stream()
-                                    .filter(partition -> asked.includes(partition.topic()))
-                                    .toList();
-                            return attempt(request, reports).thenApply(result -> response(before, result));
+                            MirrorDescription before = new MirrorDescription(parts, mirror, reports);
+                            CompletionStage<PlannedPromotion.Result> attempt = asked.force()
+                                    ? force(request, before.account())
+                                    : new PlannedPromotion(
+                                                    parts,
+                                                    controller.onBehalfOf(request),
+                                                    mirror,
+                                                    asked.topics(),
+                                                    asked.dryRun(),
+                                                    reports)
+                                            .run();
+                            return attempt.thenApplyAsync(
+                                    result -> response(before, reports, result), parts.blocking());
                         },
                         parts.blocking());
     }
@@ -52,43 +61,59 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
         }
     }
 
-    private CompletionStage<PlannedPromotion.Result> attempt(HttpRequest request, MirrorReports reports) {
-        if (!asked.force()) {
-            return new PlannedPromotion(
-                            parts, controller.onBehalfOf(request), mirror, asked.topics(), asked.dryRun(), reports)
-                    .run();
+    /** The account and the retentions are stored BEFORE the promotion, which does not follow if they are refused. */
+    private CompletionStage<PlannedPromotion.Result> force(HttpRequest request, MirrorAccount account) {
+        ForcedPromotion plan = new ForcedPromotion(account, asked::includes, parts.defaults(account.image()));
+        PlannedPromotion.Result result = new PlannedPromotion.Result(List.of(), plan.notCopied(), List.of(), false);
+        if (asked.dryRun()) {
+            return CompletableFuture.completedFuture(result);
         }
-        PlannedPromotion.Result forced =
-                new PlannedPromotion.Result(List.of(), openTransactions(reports), List.of(), false);
-        return asked.dryRun()
-                ? CompletableFuture.completedFuture(forced)
-                : MirrorsApi.change(
-                                controller,
-                                request,
-                                new MirrorChange.Promote(mirror.name(), List.copyOf(asked.topics())))
-                        .thenApply(done -> forced);
+        MirrorChange promote = new MirrorChange.Promote(
+                mirror.name(), List.copyOf(asked.topics()), new Promotion(true, account.nowMs()));
+        return MirrorsApi.change(controller, request, plan.preparations())
+                .thenCompose(prepared -> MirrorsApi.change(controller, request, promote))
+                .thenApply(done -> result);
     }
 
-    /** The source may have committed these transactions. Whoever saves the lost records has to begin at the first. */
-    private List<String> openTransactions(MirrorReports reports) {
-        return reports.partitions().values().stream()
-                .filter(report -> asked.includes(report.topic()) && !report.isPromoted())
-                .filter(report -> report.lastStableOffset() < report.end())
-                .map(report -> "the end of the transactions that are open in " + report.topic() + "-"
-                        + report.partition() + " from offset " + report.lastStableOffset() + " on")
-                .sorted()
+    /** From the stored account, as everybody will see it later. Below its feature level, only this response has the loss. */
+    private MirrorViews.@Nullable PromotionLoss loss(MirrorDescription before, MirrorReports reports) {
+        List<TopicImage> copies = before.account().topics().stream()
+                .filter(topic -> topic.isMirrored() && asked.includes(topic.name()))
                 .toList();
+        if (copies.isEmpty()) {
+            return null;
+        }
+        MirrorDescription after = new MirrorDescription(parts, mirror, reports);
+        Promotion stored = after.account().promotion(copies.getFirst());
+        return stored == null
+                ? before.loss(new Promotion(asked.force(), before.account().nowMs()), copies)
+                : after.loss(
+                        stored,
+                        copies.stream()
+                                .map(topic -> after.account().image().topic(topic.id()))
+                                .filter(Objects::nonNull)
+                                .toList());
     }
 
-    private HttpResponse response(List<MirrorPartition> before, PlannedPromotion.Result result) {
+    private HttpResponse response(MirrorDescription before, MirrorReports reports, PlannedPromotion.Result result) {
         if (result.isUnconfirmed()) {
             throw new Refusal(
                     StatusCodes.SERVICE_UNAVAILABLE,
                     "The controller has not confirmed the promotion, which may still take effect. Keep the applications"
                             + " stopped, and repeat the request.");
         }
+        List<String> notCopied = new ArrayList<>(result.notCopied());
+        before.schemaConflicts().stream()
+                .filter(conflict -> asked.includes(conflict.topic()))
+                .forEach(conflict -> notCopied.add(conflict.topic() + ": " + conflict.reason()));
         HttpResponse response = Json.ok(new MirrorViews.Promotion(
-                mirror.name(), before, result.waitsFor(), result.notCopied(), result.failures()));
+                mirror.name(),
+                before.partitions(asked::includes),
+                result.waitsFor(),
+                notCopied,
+                result.failures(),
+                before.progress(asked::includes),
+                asked.dryRun() || !result.waitsFor().isEmpty() ? null : loss(before, reports)));
         return result.waitsFor().isEmpty() || asked.dryRun()
                 ? response
                 : Json.with(

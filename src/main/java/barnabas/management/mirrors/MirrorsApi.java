@@ -34,6 +34,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ public final class MirrorsApi implements Subject {
         MetadataImage image = parts.cluster().image();
         return new MirrorViews.Mirrors(image.mirrors().values().stream()
                 .sorted(Comparator.comparing(MirrorImage::name))
-                .map(mirror -> MirrorDescription.summary(image, mirror))
+                .map(mirror -> MirrorDescription.summary(parts, mirror))
                 .toList());
     }
 
@@ -112,12 +113,7 @@ public final class MirrorsApi implements Subject {
         return new MirrorBrokers(parts)
                 .reports(name)
                 .thenApplyAsync(
-                        reports -> MirrorDescription.of(
-                                parts.cluster().image(),
-                                mirror,
-                                reports,
-                                parts.clock().millis()),
-                        parts.blocking());
+                        reports -> new MirrorDescription(parts, mirror, reports).describe(reports), parts.blocking());
     }
 
     private CompletionStage<MirrorViews.DeletedMirror> remove(HttpRequest request, String name) {
@@ -129,13 +125,18 @@ public final class MirrorsApi implements Subject {
         MirrorChange update =
                 new MirrorChange.Update(find(name).name(), fields.topics(), fields.exclude(), fields.throttle());
         return change(controller, request, update)
-                .thenApply(done ->
-                        Json.ok(MirrorDescription.summary(parts.cluster().image(), find(name))));
+                .thenApply(done -> Json.ok(MirrorDescription.summary(parts, find(name))));
     }
 
     static CompletionStage<?> change(ControllerRequests controller, HttpRequest request, MirrorChange change) {
-        return controller
-                .ask(request, api -> api.changeMirrors(List.of(change), ControllerRequests.TIMEOUT))
-                .thenAccept(ControllerRequests::requireDone);
+        return change(controller, request, List.of(change));
+    }
+
+    static CompletionStage<?> change(ControllerRequests controller, HttpRequest request, List<MirrorChange> changes) {
+        return changes.isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : controller
+                        .ask(request, api -> api.changeMirrors(changes, ControllerRequests.TIMEOUT))
+                        .thenAccept(ControllerRequests::requireDone);
     }
 }

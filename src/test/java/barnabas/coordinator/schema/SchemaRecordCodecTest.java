@@ -34,7 +34,7 @@ class SchemaRecordCodecTest {
     static Stream<Arguments> records() {
         return Stream.of(
                 arguments(
-                        new SchemaRecord.OfSchema(7, new StoredSchema(7, SCHEMA, new Digests("c", "n"))),
+                        new SchemaRecord.OfSchema(7, new StoredSchema(7, SCHEMA, new Digests("c", "n"), false)),
                         "schema/7",
                         "{'id':7,'schema':{'type':'AVRO','text':'\\'A\\'','references':[{'name':'A','subject':'a','version':2}],"
                                 + "'metadata':'{}','descriptor':'ZA=='},'digests':{'canonical':'c','normal':'n'}}"),

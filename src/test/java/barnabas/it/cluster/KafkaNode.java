@@ -145,6 +145,11 @@ final class KafkaNode implements Node {
         all.put("offsets.topic.replication.factor", Integer.toString(count));
         settings.forEach((name, value) ->
                 all.merge(name, value, (ours, theirs) -> name.equals("listeners") ? ours + "," + theirs : theirs));
+        // A test that advertises a listener of its own does not know this port.
+        all.computeIfPresent(
+                "advertised.listeners",
+                (name, theirs) ->
+                        theirs.contains(protocol + "://") ? theirs : protocol + "://127.0.0.1:" + port + "," + theirs);
         Files.write(
                 config(),
                 all.entrySet().stream()

@@ -12,9 +12,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -99,5 +102,15 @@ final class Copies {
                 .receive(FETCH_VERSION, 1, new FetchResponseData());
         return RecordBatches.buffer(
                 response.responses().get(0).partitions().get(0).records());
+    }
+
+    /** What is set for a topic or a group itself. */
+    static Map<String, String> explicitSettings(Cluster cluster, ConfigResource.Type type, String name)
+            throws Exception {
+        ConfigResource resource = new ConfigResource(type, name);
+        return cluster.admin().describeConfigs(List.of(resource)).all().get().get(resource).entries().stream()
+                .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+                        || entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG)
+                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
     }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.streams.KafkaStreams;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +54,7 @@ class MigrationIT {
             kafka.allow(AclOperation.READ, ResourceType.TOPIC);
             kafka.allow(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC);
             kafka.allow(AclOperation.DESCRIBE, ResourceType.GROUP);
+            kafka.allow(AclOperation.DESCRIBE_CONFIGS, ResourceType.GROUP);
             for (String topic : List.of(ORDERS, WordCount.LINES, WordCount.COUNTS)) {
                 source.createTopic(topic, PARTITIONS, Map.of());
             }
@@ -104,6 +106,9 @@ class MigrationIT {
 
             application.startWriting(cluster.clients());
             application.startReading(cluster.clients());
+            assertThat(Copies.explicitSettings(cluster, ConfigResource.Type.GROUP, "behind"))
+                    .isEqualTo(Map.of("share.auto.offset.reset", "earliest"));
+
             // The promotion has taken the offset 15.
             Sources.write(cluster, JOBS, 1, Map.of());
             assertThat(work(cluster, "level", 16)).containsExactly(16L);

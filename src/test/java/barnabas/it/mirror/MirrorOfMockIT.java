@@ -10,6 +10,8 @@ import barnabas.it.cluster.Cluster;
 import barnabas.management.mirrors.MirrorViews;
 import barnabas.mirror.CopyPlan;
 import barnabas.records.BatchFields;
+import barnabas.records.BatchHeader;
+import barnabas.records.ControlBatches;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
 import barnabas.testkit.process.FreePorts;
@@ -135,22 +137,77 @@ class MirrorOfMockIT {
     }
 
     @Test
-    void missedRecordsStopAPartitionWithAnOpenTransaction() throws Exception {
+    void aCopyGoesOnWhenTheSourceHasDeletedATransactionThatIsOpenHere() throws Exception {
         TestMirror mirror =
-                mirrorOf("open", 0, MockSource.batch(new BatchFields(0, 0, 5, (short) 0, 0, true, false), "open"));
+                mirrorOf("open", 0, MockSource.batch(new BatchFields(0, 0, 5, (short) 0, 0, true, false), "aborted"));
         mirror.awaitEnds("open", List.of(1L));
 
-        source.put("open", 1, 10, List.of(batch(10, "late")));
+        ByteBuffer commit = ControlBatches.endMarker(0, 5, (short) 0, new ControlBatches.EndMarker(true, 0));
+        BatchHeader.stampOffset(commit, 0, 11);
+        source.put(
+                "open",
+                1,
+                10,
+                List.of(MockSource.batch(new BatchFields(10, 0, 5, (short) 0, 1, true, false), "committed"), commit));
 
-        mirror.awaitState("open", MirrorViews.STOPPED, "the end of an open transaction may be among them");
-        assertThat(records("open")).containsExactly("0=open");
+        mirror.awaitEnds("open", List.of(12L));
+        assertThat(cluster.clients()
+                        .readAll("open", Map.of("isolation.level", "read_committed"))
+                        .get(0))
+                .extracting(record -> new String(record.value(), UTF_8))
+                .containsExactly("committed");
+    }
+
+    @Test
+    void aMarkerThatCompactionMayHaveRemovedStopsAPartitionWithAnOpenTransaction() throws Exception {
+        ByteBuffer open = MockSource.batch(new BatchFields(0, 0, 5, (short) 0, 0, true, false), "open");
+        TestMirror mirror = mirrorOf("compacted", 0, open);
+        mirror.awaitEnds("compacted", List.of(1L));
+
+        source.put(
+                "compacted",
+                1,
+                0,
+                List.of(open, MockSource.batch(new BatchFields(10, 0, 5, (short) 1, 0, true, false), "late")));
+
+        mirror.awaitState("compacted", MirrorViews.STOPPED, "the end of an open transaction may be among them");
+        assertThat(records("compacted")).containsExactly("0=open");
+    }
+
+    @Test
+    void aDeletionOfRecordsAtTheSourceIsAnEvent() throws Exception {
+        TestMirror mirror = mirrorOf("emptied", 0, batch(0, "one", "two", "three"));
+        mirror.awaitEnds("emptied", List.of(3L));
+
+        source.put("emptied", 1, 3, List.of());
+
+        await().untilAsserted(() -> assertThat(mirror.events("mirror-records-deleted"))
+                .contains("the offsets 0 to 2, so the copy deletes them too"));
+    }
+
+    @Test
+    void thePromotionOfAPausedCopyLiftsTheRetentionThatWouldDeleteItsRecords() throws Exception {
+        source.put("held-new", 1, 0, List.of(batch(0, "new")));
+        source.put("held-old", 1, 0, List.of(ancient()));
+        TestMirror mirror = TestMirror.create(cluster, "held", source.bootstrap(), "held-.*");
+        mirror.awaitEnds("held-new", List.of(1L));
+        mirror.awaitEnds("held-old", List.of(1L));
+        mirror.run("set", "--throttle 0").succeeded();
+
+        assertThat(mirror.promote()).contains("  held-old: the promotion makes its retention unlimited");
+
+        await().during(Duration.ofSeconds(1))
+                .until(() -> cluster.offset(new TopicPartition("held-old", 0), OffsetSpec.earliest()) == 0);
+    }
+
+    private static ByteBuffer ancient() {
+        return RecordBatches.build(
+                BatchFields.at(0, 0), List.of(new LogRecord(0, 1000, null, UTF_8.encode("ancient"), List.of())));
     }
 
     @Test
     void retentionDeletesNothingUntilThePromotion() throws Exception {
-        ByteBuffer ancient = RecordBatches.build(
-                BatchFields.at(0, 0), List.of(new LogRecord(0, 1000, null, UTF_8.encode("ancient"), List.of())));
-        TestMirror mirror = mirrorOf("kept", 0, ancient);
+        TestMirror mirror = mirrorOf("kept", 0, ancient());
         mirror.awaitEnds("kept", List.of(1L));
         TopicPartition kept = new TopicPartition("kept", 0);
         await("retention has closed the segment")
@@ -174,6 +231,7 @@ class MirrorOfMockIT {
         assertThat(promotion.err())
                 .contains("The topics are promoted, but the offsets 1 to 2 of late-0 have reached the source");
         assertThat(promotion.exitCode()).isEqualTo(1);
+        assertThat(mirror.run("describe", "").succeeded()).contains("have reached the source meanwhile: 2.");
     }
 
     @Test

@@ -105,7 +105,8 @@ class StandbyIT {
         assertThat(CommandRun.of("doctor --bootstrap " + standby.bootstrap() + " --management "
                                 + broker.management().getAuthority())
                         .out())
-                .contains("ok   mirror main: topics that it copies: 1; a forced promotion would lose");
+                .contains(
+                        "ok   mirror main: topics that it copies: 1. Offsets not copied: 0. A forced promotion would lose");
         assertThat(broker.get("/mirrors")).contains("href=\"/mirrors/main\"");
         assertThat(broker.get("/mirrors/main")).contains("A forced promotion loses", "orders-0", "copying");
         assertThat(broker.get("/topics/orders")).contains("href=\"/mirrors/main\"");

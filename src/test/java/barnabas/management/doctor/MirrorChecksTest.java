@@ -12,15 +12,15 @@ class MirrorChecksTest {
     private final DoctorReport findings = new DoctorReport();
 
     private static MirrorPartition partition(String state, String reason, Double lagSeconds) {
-        return new MirrorPartition("orders", 0, state, reason, 5L, 5L, 0L, lagSeconds);
+        return new MirrorPartition("orders", 0, state, reason, 5L, 5L, 0L, lagSeconds, null, 5L);
     }
 
     private void check(
             double groupsAge, List<String> fileFaults, List<MirrorProblem> problems, MirrorPartition... partitions) {
         new MirrorChecks(findings)
                 .check(new MirrorViews.Mirror(
-                        new MirrorViews.MirrorSummary("main", "id", ".*", "", null, false, 1, 0, 0),
-                        new MirrorViews.CopyProgress(5, 0, 0L, 0.4),
+                        new MirrorViews.MirrorSummary("main", "id", ".*", "", null, false, 1, 0, 0, "answers"),
+                        new MirrorViews.CopyProgress(5, 0L, 0L, 0.4, null, "The figures."),
                         null,
                         problems,
                         1,
@@ -28,6 +28,8 @@ class MirrorChecksTest {
                         groupsAge,
                         fileFaults,
                         List.of(partitions),
+                        List.of(),
+                        1.0,
                         List.of()));
     }
 
@@ -39,9 +41,7 @@ class MirrorChecksTest {
                 List.of(new MirrorProblem("orders", "setting", "no")),
                 partition(MirrorViews.WAITING, "away", 9.0));
 
-        assertThat(findings.text())
-                .startsWith(
-                        "ok   mirror main: topics that it copies: 1; a forced promotion would lose the last 0.4 s\n");
+        assertThat(findings.text()).startsWith("ok   mirror main: topics that it copies: 1. The figures.\n");
     }
 
     @Test

@@ -2,18 +2,25 @@ package barnabas.management.mirrors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import barnabas.broker.mirror.Findings;
 import barnabas.broker.mirror.MirrorReports;
 import barnabas.metadata.Clusters;
+import barnabas.metadata.CopyPosition;
 import barnabas.metadata.MetadataImage;
+import barnabas.metadata.MetadataRecord;
 import barnabas.metadata.MirrorImage;
 import barnabas.metadata.MirroredTopic;
+import barnabas.metadata.SourceContact;
 import barnabas.mirror.CopyStatus;
+import barnabas.mirror.Findings;
+import barnabas.mirror.MirrorAccount;
 import barnabas.mirror.PartitionReport;
 import barnabas.model.TopicPartition;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
@@ -22,21 +29,40 @@ class MirrorDescriptionTest {
     private static final MetadataImage IMAGE = Clusters.withMirroredTopic(
             Clusters.of(1, 2), new Uuid(8, 1), "orders", new MirroredTopic("old", new Uuid(6, 1)));
 
-    private static MirrorViews.Mirror describe(Map<TopicPartition, PartitionReport> partitions) {
-        return MirrorDescription.of(
-                IMAGE, MIRROR, new MirrorReports(partitions, Findings.NONE, List.of(), Set.of()), 0);
+    private static final long NOW = 100_000;
+
+    /** The source had 3,000 offsets 40 s ago, and the copy 544. */
+    private static final MetadataImage STORED = IMAGE.replay(new MetadataRecord.CopyPositionsSeen(
+                    "old", new Uuid(8, 1), List.of(new CopyPosition(0, 544, 0, 3000, 60_000, 50_000, List.of(1, 2)))))
+            .replay(new MetadataRecord.SourceContacted("old", new SourceContact("away", 60_000, 49, 60_000)));
+
+    private static MirrorViews.Mirror describe(MetadataImage image, PartitionReport... led) {
+        Map<TopicPartition, PartitionReport> partitions = new HashMap<>();
+        Stream.of(led).forEach(report -> partitions.put(new TopicPartition("orders", 0), report));
+        return new MirrorDescription(
+                        new MirrorAccount(image, MIRROR, partitions, Findings.NONE, NOW), Optional.of(Set.of(2)))
+                .describe(new MirrorReports(partitions, Findings.NONE, List.of(), Set.of()));
+    }
+
+    private static PartitionReport report(long end, CopyStatus copy) {
+        return new PartitionReport("orders", 0, 1, end, end, false, copy, null);
     }
 
     private static MirrorViews.CopyProgress progress(long end, double offsetsPerSecond) {
-        CopyStatus copy = new CopyStatus(null, 1000, 2000, 0, offsetsPerSecond, 0);
-        return describe(Map.of(
-                        new TopicPartition("orders", 0), new PartitionReport("orders", 0, 1, end, end, false, copy)))
+        return describe(IMAGE, report(end, new CopyStatus(null, 1000, 2000, 0, offsetsPerSecond, 500, 100, List.of())))
                 .progress();
     }
 
     @Test
     void theProgressCountsFromTheSourcesStart() {
-        assertThat(progress(1250, 10)).isEqualTo(new MirrorViews.CopyProgress(250, 750, 75L, 0.0));
+        assertThat(progress(1250, 10))
+                .isEqualTo(new MirrorViews.CopyProgress(
+                        250,
+                        750L,
+                        75L,
+                        0.5,
+                        new MirrorViews.LastLag(750, 0.1, 0),
+                        "Offsets not copied: 750. A forced promotion would lose the records of the last 0.5 s."));
     }
 
     @Test
@@ -45,9 +71,43 @@ class MirrorDescriptionTest {
     }
 
     @Test
-    void aPartitionWithoutALeaderWaits() {
-        assertThat(describe(Map.of()).partitions())
+    void aPartitionWithoutALeaderWaitsAndNoFigureIsZero() {
+        MirrorViews.Mirror mirror = describe(IMAGE);
+
+        assertThat(mirror.partitions())
                 .extracting(MirrorViews.MirrorPartition::state)
                 .containsExactly(MirrorViews.WAITING);
+        assertThat(mirror.progress())
+                .isEqualTo(
+                        new MirrorViews.CopyProgress(
+                                0,
+                                null,
+                                null,
+                                null,
+                                null,
+                                "Offsets not copied: unknown. There is no last known value. The time whose records are missing is unknown."));
+        assertThat(mirror.groups()).isNull();
+        assertThat(mirror.mirror().sourceState()).isEqualTo("unknown");
+    }
+
+    @Test
+    void aNewLeaderWithoutItsSourceHasTheStoredFiguresWithTheirAge() {
+        MirrorViews.Mirror mirror = describe(STORED, report(600, CopyStatus.waiting("away")));
+
+        assertThat(mirror.progress().lag()).isNull();
+        assertThat(mirror.progress().summary())
+                .isEqualTo(
+                        "Offsets not copied: unknown. The last known value is 2,400, from 40.0 s ago. A forced promotion would lose the records of the last 50.0 s.");
+        assertThat(mirror.groups()).isEqualTo(49);
+        assertThat(mirror.sourceAgeSeconds()).isEqualTo(40);
+        assertThat(mirror.mirror().sourceState()).isEqualTo("fails");
+    }
+
+    @Test
+    void onlyTheSchemaIdsThatNoImportHasConfirmedAreConflicts() {
+        assertThat(describe(STORED).problems()).singleElement().satisfies(problem -> {
+            assertThat(problem.kind()).isEqualTo(MirrorViews.SCHEMA_CONFLICT);
+            assertThat(problem.reason()).contains("schema ids [2],");
+        });
     }
 }

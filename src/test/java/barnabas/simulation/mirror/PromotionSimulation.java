@@ -13,6 +13,7 @@ import barnabas.mirror.PartitionReport;
 import barnabas.mirror.PromotionCheck;
 import barnabas.mirror.SourceGroup;
 import barnabas.mirror.SourceGroups;
+import barnabas.mirror.SourceSettings;
 import barnabas.mirror.SourceTopics;
 import barnabas.mirror.TopicPlan;
 import barnabas.model.BrokerId;
@@ -95,8 +96,8 @@ public final class PromotionSimulation {
     private List<String> reasonsToWait() {
         MetadataImage image = image();
         CopyStatus copy = lag.status(has(Hazard.COPY_WAITS) ? "for something" : null, nowMs, -1);
-        PartitionReport report =
-                new PartitionReport("orders", 0, 0, end, has(Hazard.TRANSACTION_IS_OPEN) ? end - 1 : end, false, copy);
+        PartitionReport report = new PartitionReport(
+                "orders", 0, 0, end, has(Hazard.TRANSACTION_IS_OPEN) ? end - 1 : end, false, copy, null);
         PromotionCheck check = new PromotionCheck(
                 image.topicsOf("old"), has(Hazard.LEADER_IS_SILENT) ? Map.of() : Map.of(ORDERS, report));
         TopicPlan plan =
@@ -104,7 +105,7 @@ public final class PromotionSimulation {
         SourceGroup group = new SourceGroup(
                 "billing", false, has(Hazard.GROUP_HAS_MEMBERS), has(Hazard.GROUP_IS_COMMITTING), Map.of());
         SourceGroups groups = new SourceGroups(
-                List.of(group), has(Hazard.GROUP_IS_UNREADABLE) ? List.of("unreadable") : List.of(), false);
+                List.of(group), has(Hazard.GROUP_IS_UNREADABLE) ? List.of("unreadable") : List.of(), false, Map.of());
         return Stream.of(
                         check.ofCopies(),
                         PromotionCheck.ofTopics(plan, topic -> true),
@@ -127,15 +128,17 @@ public final class PromotionSimulation {
 
     private SourceTopics sourceTopics() {
         Map<String, SourceTopics.Topic> topics = new HashMap<>();
-        topics.put(
-                "orders",
-                new SourceTopics.Topic(has(Hazard.TOPIC_IS_REPLACED) ? new Uuid(6, 2) : SOURCE_ID, 1, Map.of()));
+        topics.put("orders", topic(has(Hazard.TOPIC_IS_REPLACED) ? new Uuid(6, 2) : SOURCE_ID));
         if (has(Hazard.TOPIC_IS_MISSING)) {
-            topics.put("new", new SourceTopics.Topic(new Uuid(6, 3), 1, Map.of()));
+            topics.put("new", topic(new Uuid(6, 3)));
         }
         if (has(Hazard.TOPIC_IS_IN_CONFLICT)) {
-            topics.put("taken", new SourceTopics.Topic(new Uuid(6, 4), 1, Map.of()));
+            topics.put("taken", topic(new Uuid(6, 4)));
         }
         return new SourceTopics("kafka", topics, Map.of());
+    }
+
+    private static SourceTopics.Topic topic(Uuid id) {
+        return new SourceTopics.Topic(id, 1, 1, new SourceSettings(Map.of(), Set.of(), Set.of()));
     }
 }
