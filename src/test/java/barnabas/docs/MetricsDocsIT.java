@@ -86,11 +86,13 @@ class MetricsDocsIT {
 
     private static void mirror(MockSource source) throws IOException {
         source.put("copied", 1, 0, List.of(MockSource.batch(BatchFields.at(0, 0), "record")));
+        source.put("promoted", 1, 0, List.of(MockSource.batch(BatchFields.at(0, 0), "record")));
         Path sources = Files.createDirectories(BROKER.folder().resolve("mirrors"));
         Files.writeString(sources.resolve("old.properties"), "bootstrap.servers=" + source.bootstrap());
-        CommandRun.of("mirror create old --topics copied --management "
-                        + BROKER.management().getAuthority())
-                .succeeded();
+        String management = " --management " + BROKER.management().getAuthority();
+        CommandRun.of("mirror create old --topics copied|promoted" + management).succeeded();
+        await().until(() -> BROKER.metrics("barnabas_mirror_lag_offsets").count() == 2);
+        CommandRun.of("mirror promote old promoted --force" + management).succeeded();
     }
 
     /** Whole names, and the beginnings that several share. */

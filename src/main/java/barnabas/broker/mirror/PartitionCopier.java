@@ -181,7 +181,7 @@ final class PartitionCopier {
         lastError = null;
         CopyPlan.Step step = current.onResponse(
                 response.session(), response.batches(), response.logStart(), response.highWatermark());
-        if (current.isCopying()) {
+        if (current.isCopying() && step.stop() == null) {
             copiedMs = respondedMs;
             lag.onResponse(response.sentMs(), respondedMs, response.logStart(), response.highWatermark());
             lag.onCommitted(target.highWatermark(), respondedMs);

@@ -210,7 +210,7 @@ record MirrorDescription(MirrorAccount account, Optional<Set<Integer>> earlierSc
 
     private MirrorPartition describe(TopicImage topic, CopyPosition position) {
         PartitionReport report = account.report(topic, position.partition());
-        String stop = topic.isMirrored() ? topic.stopOf(position.partition()) : null;
+        String stop = topic.stopOf(position.partition());
         String waitsFor = report == null
                 ? "no leader has answered"
                 : topic.isMirrored() ? report.copy().waitsFor() : null;
@@ -218,8 +218,8 @@ record MirrorDescription(MirrorAccount account, Optional<Set<Integer>> earlierSc
         return new MirrorPartition(
                 topic.name(),
                 position.partition(),
-                stop != null ? MirrorViews.STOPPED : state(topic, report),
-                stop != null ? stop : waitsFor,
+                stop != null && topic.isMirrored() ? MirrorViews.STOPPED : state(topic, report),
+                stop == null ? waitsFor : (topic.isMirrored() ? "" : "it had stopped: ") + stop,
                 report == null ? null : (Long) report.end(),
                 known(position.sourceEnd()),
                 account.isCurrent(topic, position) ? (Long) position.lag().orElseThrow() : null,

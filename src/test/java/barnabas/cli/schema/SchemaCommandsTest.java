@@ -120,7 +120,8 @@ class SchemaCommandsTest {
         assertThat(run(target, "import --from " + source.url()).succeeded()).contains("--finish");
         assertThat(target.register("new-value", order(14)).errorCode()).isEqualTo(42205);
         assertARepetitionNamesWhatTheSourceHasRemoved();
-        run(target, "import --finish --from " + export).succeeded();
+        run(target, "import --from " + export).succeeded();
+        run(target, "import --finish --from " + source.url()).succeeded();
 
         assertThat(List.of(
                         "/schemas?deleted=true",
@@ -133,6 +134,11 @@ class SchemaCommandsTest {
         assertThat(target.register("new-value", order(14)).ok().path("id").asInt())
                 .isEqualTo(highest + 1);
         assertAnImportNamesWhatIsTaken(highest + 1);
+
+        // The file is older than the source's last schema, whose id records may have.
+        run(target, "import --force --finish --from " + export).succeeded();
+        assertThat(target.register("newer-value", order(16)).ok().path("id").asInt())
+                .isGreaterThan(1 << 30);
     }
 
     private void assertARepetitionNamesWhatTheSourceHasRemoved() {

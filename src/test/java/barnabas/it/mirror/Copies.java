@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import javax.net.SocketFactory;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
@@ -72,7 +73,10 @@ final class Copies {
         long[] next = {cluster.offset(partition, OffsetSpec.earliest())};
         long end = cluster.offset(partition, OffsetSpec.latest());
         List<Batch> batches = new ArrayList<>();
-        try (RawClient client = new RawClient(Utils.getPort(leader))) {
+        SocketFactory sockets = cluster.tls() == null
+                ? SocketFactory.getDefault()
+                : cluster.tls().context().getSocketFactory();
+        try (RawClient client = new RawClient(sockets.createSocket(Utils.getHost(leader), Utils.getPort(leader)))) {
             await(partition + " is read")
                     .pollInSameThread()
                     .pollDelay(Duration.ZERO)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import barnabas.cli.CommandRun;
+import barnabas.it.BrokerProcess;
 import barnabas.it.cluster.Cluster;
 import barnabas.management.mirrors.MirrorViews;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -49,6 +50,7 @@ class MirrorAccountIT {
             mirror = TestMirror.create(standby, "main", source.bootstrap(), ".*");
             await().until(() -> Objects.equals(mirror.describe().groups(), 2));
             assertEverywhere("Offsets not copied: 0. ", 0L, 0);
+            assertIsShownAsACopy(standby.broker(1));
             assertThat(register(folder, "returns-value", "int")).isGreaterThan(1 << 30);
 
             mirror.run("set", "--throttle 0").succeeded();
@@ -97,6 +99,19 @@ class MirrorAccountIT {
         Path export = folder.resolve("export.json");
         CommandRun.of("schema export " + export + registry).succeeded();
         return new ObjectMapper().readTree(export.toFile()).path("maxId").asInt();
+    }
+
+    private static void assertIsShownAsACopy(BrokerProcess broker) throws Exception {
+        await().untilAsserted(() -> assertThat(broker.get("/metrics"))
+                .containsPattern("barnabas_mirror_lag_seconds.mirror=.main.,topic=.orders.. 0\\.")
+                .contains("barnabas_mirror_partitions{mirror=\"main\",state=\"copying\",topic=\"orders\"} 1"));
+        assertThat(broker.get("/mirrors")).contains("href=\"/mirrors/main\"");
+        assertThat(broker.get("/mirrors/main")).contains("A forced promotion loses", "orders-0", "copying");
+        assertThat(broker.get("/topics/orders")).contains("href=\"/mirrors/main\"");
+        assertThat(broker.get("/topics/orders/messages")).contains("It is read-only until");
+        assertThat(broker.get("/topics/orders/settings"))
+                .contains("It is read-only until")
+                .doesNotContain("id=\"add\"");
     }
 
     private String doctor() {

@@ -143,7 +143,7 @@ class MirrorIT {
         assertThat(setting(PLAIN, "flush.messages")).isNotEqualTo("7");
         assertThat(setting(COMPACTED, "cleanup.policy")).isEqualTo("compact");
         await().untilAsserted(() -> assertThat(mirror.run("describe", "").succeeded())
-                .contains("It has copied all records that it knows of.\n", "taken (conflict)"));
+                .contains("Offsets not copied: 0. ", "taken (conflict)"));
     }
 
     /** Leaves gaps and a batch without its first records, and nothing that the copy could compact further. */

@@ -194,6 +194,9 @@ class MirrorOfMockIT {
         mirror.awaitEnds("held-old", List.of(1L));
         mirror.run("set", "--throttle 0").succeeded();
 
+        CommandRun.of("topic config held-new --set retention.ms=30d --bootstrap " + cluster.bootstrap())
+                .succeeded();
+
         assertThat(mirror.promote()).contains("  held-old: the promotion makes its retention unlimited");
 
         await().during(Duration.ofSeconds(1))
