@@ -9,6 +9,7 @@ import java.util.stream.Stream;
  * What is known of the copy of one partition (rule Y25). Each number can be {@link #UNKNOWN}. Times are of the wall clock.
  *
  * @param end the end of the copy. After its promotion, this stays as it was then
+ * @param sourceStart until the copy has begun, the first one that was seen
  * @param seenMs when the source had this start and this end
  * @param levelMs the copy has all that the source had at this time
  * @param schemaIds earlier ids of this cluster's registry that copied records use (rule R23)
@@ -34,9 +35,9 @@ public record CopyPosition(
         return new CopyPosition(partition, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, List.of());
     }
 
-    /** The offsets that a copy with this end lacks, as far as the source still has them. */
+    /** The offsets that a copy with this end lacks. What the source had deleted before the copy began does not count. */
     public static long lag(long sourceStart, long sourceEnd, long end) {
-        return Math.max(0, sourceEnd - Math.max(sourceStart, end));
+        return Math.max(0, sourceEnd - (end > 0 ? end : sourceStart));
     }
 
     /** The offsets that the source had at {@link #seenMs}, and that the copy lacks. Empty if one of the ends is unknown. */
@@ -49,10 +50,11 @@ public record CopyPosition(
     /** The newer of each figure, so that the order in which two observations arrive does not matter. */
     public CopyPosition merge(CopyPosition other) {
         CopyPosition newer = other.seenMs >= seenMs ? other : this;
+        boolean hasNotBegun = Math.max(end, other.end) <= 0 && sourceStart != UNKNOWN && other.sourceStart != UNKNOWN;
         return new CopyPosition(
                 partition,
                 Math.max(end, other.end),
-                newer.sourceStart,
+                hasNotBegun ? Math.min(sourceStart, other.sourceStart) : newer.sourceStart,
                 newer.sourceEnd,
                 newer.seenMs,
                 Math.max(levelMs, other.levelMs),

@@ -48,7 +48,7 @@ public record Shortfall(long offsets, int partitions, int unknownPartitions, lon
                     + risk("It has lost at most", promotion.atMs());
         }
         return offsets == 0
-                ? "The promotion was planned, and all offsets were copied."
+                ? "The promotion was planned. The copy had all that the source had just before."
                 : String.format(
                         Locale.ROOT,
                         "The promotion was planned, but offsets that may be missing have reached the source meanwhile: %,d.",

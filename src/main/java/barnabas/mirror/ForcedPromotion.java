@@ -41,11 +41,11 @@ public final class ForcedPromotion {
                         .anyMatch(report -> report == null || !Objects.equals(report.isRetentionDue(), false));
     }
 
-    public List<MirrorChange> preparations() {
-        List<MirrorChange> changes = new ArrayList<>(account.allChanges(isNamed));
-        threatened.forEach(
-                topic -> changes.add(new MirrorChange.CopySettings(topic.id(), HeldCopies.UNLIMITED_RETENTION)));
-        return changes;
+    /** The promotion must not follow unless all of these are made. */
+    public List<MirrorChange> unlimitedRetentions() {
+        return threatened.stream()
+                .<MirrorChange>map(topic -> new MirrorChange.CopySettings(topic.id(), HeldCopies.UNLIMITED_RETENTION))
+                .toList();
     }
 
     /** A sentence for each known difference from the source, besides the lag. */

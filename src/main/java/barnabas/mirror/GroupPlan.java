@@ -55,7 +55,7 @@ public final class GroupPlan {
                     && !theirs.explicit().isEmpty()
                     && image.groupConfigs(group).isEmpty()) {
                 differences.add("the settings of the group " + group
-                        + " are not copied, because it has not read anything at the source");
+                        + " are not copied, because it has no offsets at the source");
             }
         });
     }

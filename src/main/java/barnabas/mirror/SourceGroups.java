@@ -9,7 +9,7 @@ import org.apache.kafka.common.GroupType;
  *
  * @param failures a sentence for each group whose offsets it has not returned
  * @param mayHideGroups whether it shows only some of its groups to the mirror
- * @param types of all groups that it has listed, also of those without offsets in the mirrored topics
+ * @param types of all groups that have offsets, also in other topics than the mirrored ones
  */
 public record SourceGroups(
         List<SourceGroup> groups, List<String> failures, boolean mayHideGroups, Map<String, GroupType> types) {}

@@ -57,24 +57,26 @@ final class Copies {
                 || copy.epoch() != node.term()
                 || copy.expectedEnd() != appender.end().endOffset()) {
             reply.complete(Result.REFUSED);
-        } else if (!MissedMarkers.arePossible(
+        } else if (mayPurge && copy.missesRecords()) {
+            purge(copy, reply);
+        } else if (MissedMarkers.arePossible(
                 copy,
                 appender.producers(),
                 outputs.readers().settings().cleanup().compacts())) {
-            accept(copy, reply);
-        } else if (mayPurge && copy.missesRecords()) {
-            purge(copy, reply);
-        } else {
             reply.complete(Result.MAY_MISS_MARKER);
+        } else {
+            accept(copy, reply);
         }
     }
 
     /**
      * Rule Y11: the source has deleted all that we have. Open transactions are forgotten only AFTER a majority has stored a log
-     * start above their records, so that no later leader serves those as committed.
+     * start above their records, so that no later leader serves those as committed. Another replica can still have a transaction
+     * that this one has dropped with its records (rule X24), so a purge is written in any case.
      */
     private void purge(CopyTarget.Copy copy, CompletableFuture<Result> reply) {
-        if (outputs.status().recordedLogStart() >= copy.expectedEnd()) {
+        if (outputs.status().recordedLogStart() >= copy.expectedEnd()
+                || appender.producers().snapshot().inTransaction().isEmpty()) {
             Fillers.markAsPurge(copy.batches().getFirst());
             accept(copy, reply);
         } else {

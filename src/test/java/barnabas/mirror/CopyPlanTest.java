@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;
 import barnabas.records.CompactedBatch;
+import barnabas.records.Fillers;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -109,5 +111,26 @@ class CopyPlanTest {
         plan.beginFetching();
         assertThat(plan.onResponse(SESSION + 1, batch(5, "a"), 0, 8).stop()).isNull();
         assertThat(plan.onResponse(SESSION + 1, batch(6, "other"), 0, 8).stop()).contains("has replaced records");
+    }
+
+    @Test
+    void aPurgeOfTheSourceCountsAsMissedRecordsAndIsNotCopied() {
+        CopyPlan plan = new CopyPlan(2, null, Integer.MAX_VALUE);
+        plan.beginFetching();
+        ByteBuffer purge = Fillers.between(2, 10).getFirst();
+        Fillers.markAsPurge(purge);
+        ByteBuffer next = RecordBatches.build(BatchFields.at(10, 0), List.of(LogRecord.of(0, null, null)));
+        ByteBuffer response = ByteBuffer.allocate(purge.remaining() + next.remaining())
+                .put(purge)
+                .put(next)
+                .flip();
+
+        CopyPlan.Append append = plan.onResponse(0, response, 2, 11).append();
+
+        assertThat(append.missedOffsets()).isPositive();
+        assertThat(append.sourceStart()).isGreaterThan(2);
+        assertThat(append.batches())
+                .hasSize(2)
+                .noneMatch(batch -> BatchHeader.read(batch, 0).isPurge());
     }
 }

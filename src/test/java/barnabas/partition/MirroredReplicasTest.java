@@ -173,6 +173,18 @@ class MirroredReplicasTest extends ThreeReplicas {
     }
 
     @Test
+    void aLeaderWithoutAnOpenTransactionWritesThePurgeThatOthersMayNeed() {
+        copyNext(Batches.of("first", "second"));
+        List<ByteBuffer> gap = Fillers.between(2, 10);
+
+        CopyTarget.Copy copy = new CopyTarget.Copy(end().epoch(), 2, gap, 10, true);
+        assertThat(result(replicas.get(leader()).copyTarget().copy(copy).toCompletableFuture()))
+                .isEqualTo(CopyTarget.Result.COMMITTED);
+
+        assertThat(BatchHeader.read(gap.getFirst(), 0).isPurge()).isTrue();
+    }
+
+    @Test
     void afterThePromotionNoReplicaKnowsAProducerOfTheSourceAlsoAfterACrash() {
         copyNext(Batches.idempotent(PRODUCER, 0, 0, "theirs"));
         copyNext(Batches.transactional(PRODUCER + 1, 0, 0, "open"));

@@ -30,6 +30,14 @@ public final class EarlierSchemaIds {
         this.registry = registry;
     }
 
+    /** False only if it is known that there are none. */
+    public boolean mayExist() {
+        MetadataImage image = cluster.image();
+        return image.topic(InternalTopicNames.SCHEMAS) != null
+                && (image.featureLevel() < FeatureLevel.IMPORTED_SCHEMAS
+                        || !current().equals(Optional.of(Set.<Integer>of())));
+    }
+
     /** Empty until the registry has answered. Never blocks. */
     public Optional<Set<Integer>> current() {
         MetadataImage image = cluster.image();

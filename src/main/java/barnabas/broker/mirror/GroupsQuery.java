@@ -129,7 +129,7 @@ final class GroupsQuery {
     }
 
     private CompletionStage<?> readOffsets(Collection<GroupListing> all) {
-        all.forEach(group -> types.put(group.groupId(), group.type().orElse(GroupType.CLASSIC)));
+
         List<GroupListing> shareGroups =
                 all.stream().filter(GroupsQuery::isShareGroup).toList();
         List<GroupListing> others =
@@ -149,7 +149,7 @@ final class GroupsQuery {
                 group,
                 starts.partitionsToOffsetInfo(group.groupId())
                         .toCompletionStage()
-                        .thenApply(offsets -> group(group, inTopics(offsets, GroupsQuery::startOf), false)))));
+                        .thenApply(offsets -> group(group, inTopics(group, offsets, GroupsQuery::startOf), false)))));
         return Stages.all(read);
     }
 
@@ -183,11 +183,16 @@ final class GroupsQuery {
             ListConsumerGroupOffsetsResult result, GroupListing group) {
         return result.partitionsToOffsetAndMetadata(group.groupId())
                 .toCompletionStage()
-                .thenApply(offsets -> inTopics(offsets, GroupsQuery::committed));
+                .thenApply(offsets -> inTopics(group, offsets, GroupsQuery::committed));
     }
 
     private <T> Map<TopicPartition, SourceGroup.Offset> inTopics(
-            Map<org.apache.kafka.common.TopicPartition, T> all, Function<T, SourceGroup.@Nullable Offset> offset) {
+            GroupListing group,
+            Map<org.apache.kafka.common.TopicPartition, T> all,
+            Function<T, SourceGroup.@Nullable Offset> offset) {
+        if (!all.isEmpty()) {
+            types.put(group.groupId(), group.type().orElse(GroupType.CLASSIC));
+        }
         Map<TopicPartition, SourceGroup.Offset> offsets = new HashMap<>();
         all.forEach((partition, value) -> {
             SourceGroup.Offset at = offset.apply(value);

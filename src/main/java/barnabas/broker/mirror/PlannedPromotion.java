@@ -13,6 +13,7 @@ import barnabas.mirror.PromotionCheck;
 import barnabas.mirror.SourceGroups;
 import barnabas.mirror.TopicPlan;
 import barnabas.model.FeatureLevel;
+import barnabas.model.Outcome;
 import barnabas.model.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -213,7 +214,12 @@ public final class PlannedPromotion {
                 .thenCompose(notStored -> {
                     failures.addAll(notStored);
                     return source.ends(check.topics())
-                            .thenCompose(ends -> sync.ask(lateEnds(ends)).thenApply(stored -> ends))
+                            .thenCompose(ends -> sync.ask(lateEnds(ends)).thenApply(stored -> {
+                                if (!stored.stream().allMatch(Outcome::succeeded)) {
+                                    failures.add("the mirror's account lacks what follows");
+                                }
+                                return ends;
+                            }))
                             .thenCombine(source.groups(topicNames()::contains), (ends, groupsNow) -> {
                                 check.offsetsBeyondReports(ends)
                                         .forEach(offsets -> failures.add(offsets

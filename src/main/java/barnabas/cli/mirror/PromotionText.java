@@ -55,7 +55,8 @@ final class PromotionText {
                 ? "A promotion would not have to wait.\n"
                 : list("A promotion would wait, because:", promotion.waitsFor());
         return (isForced ? MirrorText.table(promotion.partitions()) + "\n" + FORCED : verdict)
-                + promotion.progress().summary() + "\n\n" + differences(promotion)
+                + (promotion.progress() == null ? "" : promotion.progress().summary() + "\n") + "\n"
+                + differences(promotion)
                 + "\nNothing was changed.\n";
     }
 

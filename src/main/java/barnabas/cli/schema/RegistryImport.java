@@ -195,7 +195,10 @@ final class RegistryImport {
      * @param mayBeOutdated whether the source may have given out further ids, which records here may have (rule R23)
      */
     void finish(boolean mayBeOutdated) throws InterruptedException {
-        int maxId = mayBeOutdated ? SchemaIds.blockAbove(source.maxId(), new Random()) : source.maxId();
+        // A source that has a block of its own goes on counting in it.
+        int maxId = mayBeOutdated || source.maxId() >= SchemaIds.FIRST_OF_BLOCKS
+                ? SchemaIds.blockAbove(source.maxId(), new Random())
+                : source.maxId();
         target.send("PUT", "/mode", Map.of("mode", Mode.READWRITE, "maxId", maxId))
                 .orFail();
         for (Subject subject : source.subjects()) {

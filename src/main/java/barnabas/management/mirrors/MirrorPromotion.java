@@ -16,6 +16,8 @@ import barnabas.metadata.Promotion;
 import barnabas.metadata.TopicImage;
 import barnabas.mirror.ForcedPromotion;
 import barnabas.mirror.MirrorAccount;
+import barnabas.model.FeatureLevel;
+import barnabas.model.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,18 +63,34 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
         }
     }
 
-    /** The account and the retentions are stored BEFORE the promotion, which does not follow if they are refused. */
+    /** Without the retentions, the promotion would delete records. Without the account, it only says less later on. */
     private CompletionStage<PlannedPromotion.Result> force(HttpRequest request, MirrorAccount account) {
         ForcedPromotion plan = new ForcedPromotion(account, asked::includes, parts.defaults(account.image()));
-        PlannedPromotion.Result result = new PlannedPromotion.Result(List.of(), plan.notCopied(), List.of(), false);
         if (asked.dryRun()) {
-            return CompletableFuture.completedFuture(result);
+            return CompletableFuture.completedFuture(forced(plan, List.of()));
         }
         MirrorChange promote = new MirrorChange.Promote(
                 mirror.name(), List.copyOf(asked.topics()), new Promotion(true, account.nowMs()));
-        return MirrorsApi.change(controller, request, plan.preparations())
-                .thenCompose(prepared -> MirrorsApi.change(controller, request, promote))
-                .thenApply(done -> result);
+        return ask(request, plan.unlimitedRetentions())
+                .thenAccept(outcomes -> outcomes.forEach(ControllerRequests::requireDone))
+                .thenCompose(kept -> ask(request, account.allChanges(asked::includes)))
+                .thenCompose(ofAccount ->
+                        MirrorsApi.change(controller, request, promote).thenApply(done -> forced(plan, ofAccount)));
+    }
+
+    private CompletionStage<List<Outcome>> ask(HttpRequest request, List<MirrorChange> changes) {
+        return changes.isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : controller.onBehalfOf(request).changeMirrors(changes, ControllerRequests.TIMEOUT);
+    }
+
+    private static PlannedPromotion.Result forced(ForcedPromotion plan, List<Outcome> ofAccount) {
+        List<String> notCopied = new ArrayList<>(plan.notCopied());
+        if (!ofAccount.stream().allMatch(Outcome::succeeded)) {
+            notCopied.add(
+                    "the last figures of the partitions are not stored, so the account has older ones: keep this output");
+        }
+        return new PlannedPromotion.Result(List.of(), notCopied, List.of(), false);
     }
 
     /** From the stored account, as everybody will see it later. Below its feature level, only this response has the loss. */
@@ -106,6 +124,11 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
         before.schemaConflicts().stream()
                 .filter(conflict -> asked.includes(conflict.topic()))
                 .forEach(conflict -> notCopied.add(conflict.topic() + ": " + conflict.reason()));
+        if (parts.earlierSchemaIds().mayExist()) {
+            notCopied.add(
+                    "this cluster's registry may have ids of its own that the source uses too. Records that were copied below feature level "
+                            + FeatureLevel.IMPORTED_SCHEMAS + " were not checked for them");
+        }
         HttpResponse response = Json.ok(new MirrorViews.Promotion(
                 mirror.name(),
                 before.partitions(asked::includes),
@@ -113,7 +136,11 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
                 notCopied,
                 result.failures(),
                 before.progress(asked::includes),
-                asked.dryRun() || !result.waitsFor().isEmpty() ? null : loss(before, reports)));
+                asked.dryRun()
+                                || !result.waitsFor().isEmpty()
+                                || !result.failures().isEmpty()
+                        ? null
+                        : loss(before, reports)));
         return result.waitsFor().isEmpty() || asked.dryRun()
                 ? response
                 : Json.with(

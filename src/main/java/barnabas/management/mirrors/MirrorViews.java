@@ -1,7 +1,9 @@
 package barnabas.management.mirrors;
 
+import barnabas.management.http.ViewReader;
 import barnabas.metadata.TopicProblem;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The responses of {@code /api/mirrors}. */
@@ -18,7 +20,7 @@ public final class MirrorViews {
 
     private MirrorViews() {}
 
-    public record Mirrors(List<MirrorSummary> mirrors) {}
+    public record Mirrors(List<MirrorSummary> mirrors) implements ViewReader.Extended {}
 
     /**
      * What the metadata say about a mirror.
@@ -37,7 +39,12 @@ public final class MirrorViews {
             int mirroredTopics,
             int promotedTopics,
             int stoppedPartitions,
-            String sourceState) {}
+            String sourceState)
+            implements ViewReader.Extended {
+        public MirrorSummary {
+            sourceState = Objects.requireNonNullElse(sourceState, "unknown");
+        }
+    }
 
     /**
      * The account of a mirror (rule Y25).
@@ -64,7 +71,12 @@ public final class MirrorViews {
             List<MirrorPartition> partitions,
             List<Integer> silentBrokers,
             @Nullable Double sourceAgeSeconds,
-            List<PromotionLoss> promotions) {}
+            List<PromotionLoss> promotions)
+            implements ViewReader.Extended {
+        public Mirror {
+            promotions = Objects.requireNonNullElse(promotions, List.of());
+        }
+    }
 
     /**
      * How far some copies are.
@@ -82,7 +94,11 @@ public final class MirrorViews {
             @Nullable Long secondsLeft,
             @Nullable Double lagSeconds,
             @Nullable LastLag lastKnown,
-            String summary) {}
+            String summary) {
+        public CopyProgress {
+            summary = Objects.requireNonNullElse(summary, "This broker is too old to say what the copies lack.");
+        }
+    }
 
     /**
      * The offsets that were not copied when the source was last seen.
@@ -155,8 +171,8 @@ public final class MirrorViews {
      * @param waitsFor why nothing was promoted, or would be
      * @param notCopied all that differs from the source, and that a promotion does not wait for
      * @param failures what was found after the promotion, such as records that the source has got meanwhile
-     * @param progress that of the named topics just before
-     * @param loss null unless this request has promoted topics
+     * @param progress that of the named topics just before; null from a broker of release 0.3.0
+     * @param loss null unless this request has promoted topics, and has no failures
      */
     public record Promotion(
             String name,
@@ -164,8 +180,9 @@ public final class MirrorViews {
             List<String> waitsFor,
             List<String> notCopied,
             List<String> failures,
-            CopyProgress progress,
-            @Nullable PromotionLoss loss) {}
+            @Nullable CopyProgress progress,
+            @Nullable PromotionLoss loss)
+            implements ViewReader.Extended {}
 
     public record DeletedMirror(String name) {}
 }

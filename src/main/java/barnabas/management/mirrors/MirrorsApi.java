@@ -34,7 +34,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -129,14 +128,8 @@ public final class MirrorsApi implements Subject {
     }
 
     static CompletionStage<?> change(ControllerRequests controller, HttpRequest request, MirrorChange change) {
-        return change(controller, request, List.of(change));
-    }
-
-    static CompletionStage<?> change(ControllerRequests controller, HttpRequest request, List<MirrorChange> changes) {
-        return changes.isEmpty()
-                ? CompletableFuture.completedFuture(List.of())
-                : controller
-                        .ask(request, api -> api.changeMirrors(changes, ControllerRequests.TIMEOUT))
-                        .thenAccept(ControllerRequests::requireDone);
+        return controller
+                .ask(request, api -> api.changeMirrors(List.of(change), ControllerRequests.TIMEOUT))
+                .thenAccept(ControllerRequests::requireDone);
     }
 }

@@ -66,6 +66,7 @@ class MirrorGrowthIT {
                 .mapToObj(number -> name + "-" + number)
                 .toList();
         fill(source, topics);
+        double withoutMirror = idleCost(cluster);
         double begun = cpuSeconds(cluster);
         TestMirror mirror = TestMirror.create(cluster, name, source.bootstrap(), name + "-.*");
         await().atMost(Duration.ofMinutes(5)).pollInterval(LOOK_EVERY).until(() -> {
@@ -75,20 +76,24 @@ class MirrorGrowthIT {
                     && now.groupProblems().isEmpty();
         });
         double copied = cpuSeconds(cluster);
-        Thread.sleep(IDLE.dividedBy(3)); // for the compilers, and for the balancer's first look
-        double rested = cpuSeconds(cluster);
-        Thread.sleep(IDLE);
+        double idle = idleCost(cluster);
         double idled = cpuSeconds(cluster);
         mirror.run("promote", "").succeeded();
-        Costs costs = new Costs(copied - begun, idled - rested, cpuSeconds(cluster) - idled);
-        System.out.println("mirror-growth, " + count + " topics: " + costs);
+        Costs costs = new Costs(copied - begun, idle, cpuSeconds(cluster) - idled);
+        System.out.println("mirror-growth, " + count + " topics: " + costs + ", idle without them: " + withoutMirror);
 
         mirror.run("delete", "").succeeded();
         for (Cluster each : List.of(source, cluster)) {
             each.admin().deleteTopics(topics).all().get();
         }
-        Thread.sleep(IDLE.dividedBy(3));
         return costs;
+    }
+
+    private static double idleCost(Cluster cluster) throws InterruptedException {
+        Thread.sleep(IDLE.dividedBy(3)); // for the compilers, and for the balancer's first look
+        double rested = cpuSeconds(cluster);
+        Thread.sleep(IDLE);
+        return cpuSeconds(cluster) - rested;
     }
 
     /** Each topic gets a group of the same name. */

@@ -72,7 +72,7 @@ class MirrorOfKafkaIT {
             Copies.assertEqual(source, cluster, TOPIC);
             assertThat(mirror.events("mirror-waiting")).doesNotContain("UNKNOWN_TOPIC_OR_PARTITION");
             assertThat(mirror.run("promote", "").succeeded())
-                    .contains("all offsets were copied", "min.insync.replicas=2 is not copied");
+                    .contains("The copy had all that the source had", "min.insync.replicas=2 is not copied");
             assertThat(Copies.explicitSettings(cluster, ConfigResource.Type.TOPIC, TOPIC))
                     .containsEntry("compression.type", "producer");
         }

@@ -3,6 +3,7 @@ package barnabas.management.mirrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import barnabas.broker.mirror.MirrorReports;
+import barnabas.management.http.ViewReader;
 import barnabas.metadata.Clusters;
 import barnabas.metadata.CopyPosition;
 import barnabas.metadata.MetadataImage;
@@ -15,6 +16,7 @@ import barnabas.mirror.Findings;
 import barnabas.mirror.MirrorAccount;
 import barnabas.mirror.PartitionReport;
 import barnabas.model.TopicPartition;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +103,38 @@ class MirrorDescriptionTest {
         assertThat(mirror.groups()).isEqualTo(49);
         assertThat(mirror.sourceAgeSeconds()).isEqualTo(40);
         assertThat(mirror.mirror().sourceState()).isEqualTo("fails");
+    }
+
+    @Test
+    void whatTheSourceDeletesDuringAPauseStaysMissing() {
+        CopyStatus emptied = new CopyStatus(null, 3000, 3000, 0, 0, 500, 100, List.of());
+        MetadataImage seenEmpty = IMAGE.replay(new MetadataRecord.CopyPositionsSeen(
+                "old", new Uuid(8, 1), List.of(new CopyPosition(0, 0, 0, 0, 60_000, 60_000, List.of()))));
+
+        assertThat(describe(STORED, report(544, emptied)).progress().lag()).isEqualTo(2456);
+        assertThat(describe(seenEmpty, report(0, emptied)).progress().lag()).isEqualTo(3000);
+        assertThat(describe(IMAGE, report(0, emptied)).progress().lag()).isZero();
+    }
+
+    @Test
+    void theCommandsReadTheResponsesOfRelease030() throws Exception {
+        String partition = """
+                {"topic":"orders","partition":0,"state":"copying","reason":null,"end":5,"sourceEnd":5,"lag":0,"lagSeconds":0.4}""";
+        String mirror = """
+                {"mirror":{"name":"old","sourceClusterId":"kafka","topics":".*","exclude":"","throttle":null,"promoted":false,
+                 "mirroredTopics":1,"promotedTopics":0,"stoppedPartitions":0},
+                 "progress":{"copiedOffsets":5,"lag":0,"secondsLeft":0,"lagSeconds":0.4},"sourceFailure":null,"problems":[],"groups":0,
+                 "groupProblems":[],"groupsAgeSeconds":1.0,"fileFaults":[],"partitions":[%s],"silentBrokers":[]}""".formatted(partition);
+        String promotion = """
+                {"name":"old","partitions":[%s],"waitsFor":[],"notCopied":[],"failures":[]}""".formatted(partition);
+        ObjectMapper json = new ObjectMapper();
+
+        assertThat(ViewReader.read(json.readTree(mirror), MirrorViews.Mirror.class)
+                        .promotions())
+                .isEmpty();
+        assertThat(ViewReader.read(json.readTree(promotion), MirrorViews.Promotion.class)
+                        .partitions())
+                .hasSize(1);
     }
 
     @Test
