@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts Avro records. Their JSON is for people, so it differs from Avro's own: a union names its branch only if it has
- * several besides null, and {@link AvroLogicalTypes} are readable.
+ * several besides null, and {@link AvroLogicalTypes} are readable. As with Confluent's serializers, a record of the
+ * type {@code bytes} has no length.
  */
 record AvroCodec(Schema schema) implements RecordCodec {
     @Override

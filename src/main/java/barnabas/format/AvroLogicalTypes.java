@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
@@ -21,6 +22,8 @@ final class AvroLogicalTypes {
             Map.of("timestamp-millis", 1_000L, "timestamp-micros", 1_000_000L, "timestamp-nanos", 1_000_000_000L);
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
+    private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private AvroLogicalTypes() {}
 
@@ -52,6 +55,11 @@ final class AvroLogicalTypes {
         } catch (DateTimeException | ArithmeticException unfit) {
             return Optional.empty();
         }
+    }
+
+    static boolean fitsIfUuid(Schema type, String text) {
+        return !(type.getLogicalType() instanceof LogicalTypes.Uuid)
+                || UUID.matcher(text).matches();
     }
 
     static boolean isDecimal(Schema type) {

@@ -77,13 +77,22 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
+    public String textWithReferences() {
+        return JsonText.sorted(JsonText.parse(call(root::toString)));
+    }
+
+    @Override
     public long weight() {
         return weight;
     }
 
     @Override
     public Stream<String> whyCannotRead(ParsedSchema writer) {
-        return new AvroIncompatibilities(root).with(((AvroSchema) writer).root);
+        Schema written = ((AvroSchema) writer).root;
+        return Stream.<Supplier<Stream<String>>>of(
+                        () -> new AvroIncompatibilities(root).with(written),
+                        () -> AvroChangedValues.between(root, written))
+                .flatMap(Supplier::get);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.avro.Schema;
@@ -29,7 +30,11 @@ final class AvroToJson {
 
     void convertAll(Schema type) throws IOException {
         try {
-            convert(type);
+            if (type.getType() == Schema.Type.BYTES) {
+                bytes(type, rest.readAllBytes());
+            } else {
+                convert(type);
+            }
         } catch (EOFException tooShort) {
             throw new UnfitRecordException(RecordCodec.TOO_SHORT);
         }
@@ -130,7 +135,20 @@ final class AvroToJson {
     }
 
     private String readString() throws IOException {
-        return new String(readBytes(avro.readLong()), StandardCharsets.UTF_8);
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(readBytes(avro.readLong())))
+                    .toString();
+        } catch (CharacterCodingException noText) {
+            throw UnfitRecordException.at(
+                    json.getOutputContext()
+                            .pathAsPointer()
+                            .toString()
+                            .replaceFirst("^/", "")
+                            .replace('/', '.'),
+                    "has a string that is not UTF-8");
+        }
     }
 
     private byte[] readBytes(long length) throws IOException {

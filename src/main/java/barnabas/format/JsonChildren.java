@@ -75,6 +75,12 @@ record JsonChildren(JsonConstraints outer, JsonNode writer) {
 
     Optional<String> whyNotProperties() {
         Set<String> names = new LinkedHashSet<>();
+        // A property with listed values tells the branches of a choice apart, and ends most of their comparisons.
+        reader().path("properties")
+                .propertyStream()
+                .filter(named ->
+                        named.getValue().has("const") || named.getValue().has("enum"))
+                .forEach(named -> names.add(named.getKey()));
         reader().path("properties").fieldNames().forEachRemaining(names::add);
         writer.path("properties").fieldNames().forEachRemaining(names::add);
         return JsonComparison.first(names, this::whyNotProperty)

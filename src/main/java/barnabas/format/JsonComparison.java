@@ -4,12 +4,11 @@ import barnabas.schema.SchemaError;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,20 +30,26 @@ final class JsonComparison {
      *
      * @param schemas they fit all of these, whose combinations are left to the other components
      * @param choices they fit at least one schema of each of these arrays
+     * @param chosenAmong how many branches the choice had that has led to them; 0 if there was none
      */
-    private record Written(List<JsonNode> schemas, List<JsonNode> choices) {
-        static final Written ALL = new Written(List.of(), List.of());
+    private record Written(List<JsonNode> schemas, List<JsonNode> choices, int chosenAmong) {
+        static final Written ALL = new Written(List.of(), List.of(), 0);
     }
+
+    private record Assumed(Map<JsonNode, Optional<String>> verdicts, JsonNode writer) {}
 
     private final JsonDocuments readers;
     private final JsonDocuments writers;
 
-    /** For each reader's schema, the writer's schemas that it is being compared with further up. */
-    private final IdentityHashMap<JsonNode, Set<JsonNode>> underWay = new IdentityHashMap<>();
+    /** By the reader's and the writer's schema, the causes of the pairs that are finished or under way. */
+    private final IdentityHashMap<JsonNode, Map<JsonNode, Optional<String>>> known = new IdentityHashMap<>();
+
+    /** The pairs without a cause, in the order in which they were begun. Only the outermost comparison has any. */
+    private final List<Assumed> assumed = new ArrayList<>();
 
     private final JsonComparison outermost;
     private @Nullable JsonComparison reversed;
-    private @Nullable Boolean hasEqualDocuments;
+
     private int steps;
     private int depth;
 
@@ -62,7 +67,7 @@ final class JsonComparison {
     }
 
     Optional<String> firstCause() {
-        return whyNot(readers.root(), writers.root(), "");
+        return readers.differsOnlyInWords(writers) ? Optional.empty() : whyNot(readers.root(), writers.root(), "");
     }
 
     /** The comparison in which reader and writer have changed places. */
@@ -79,22 +84,24 @@ final class JsonComparison {
      * @param path the place in a document, such as {@code address.lines[]}
      */
     Optional<String> whyNot(JsonNode reader, JsonNode writer, String path) {
-        Set<JsonNode> compared =
-                underWay.computeIfAbsent(reader, first -> Collections.newSetFromMap(new IdentityHashMap<>()));
-        if (!compared.add(writer)) {
-            return Optional.empty(); // A recursion adds no difference of its own.
+        Map<JsonNode, Optional<String>> verdicts = known.computeIfAbsent(reader, first -> new IdentityHashMap<>());
+        Optional<String> verdict = verdicts.get(writer);
+        if (verdict != null) {
+            return verdict;
         }
+        // A recursion adds no difference of its own, so the pair counts as compatible while it is compared.
+        int assumedBefore = outermost.assumed.size();
+        verdicts.put(writer, Optional.empty());
+        outermost.assumed.add(new Assumed(verdicts, writer));
         Optional<String> cause = whyNot(reader, and(Written.ALL, writer), path);
-        compared.remove(writer);
-        return cause;
-    }
-
-    boolean hasEqualDocuments() {
-        if (hasEqualDocuments == null) {
-            hasEqualDocuments = readers.root().equals(writers.root())
-                    && readers.dependencies().equals(writers.dependencies());
+        if (cause.isPresent()) {
+            // What has passed since then may have relied on this pair.
+            List<Assumed> since = outermost.assumed.subList(assumedBefore, outermost.assumed.size());
+            since.forEach(pair -> pair.verdicts().remove(pair.writer()));
+            since.clear();
+            verdicts.put(writer, cause);
         }
-        return hasEqualDocuments;
+        return cause;
     }
 
     /** Counts work, and throws at the limit. */
@@ -124,7 +131,7 @@ final class JsonComparison {
             schema.path("allOf").forEach(open::add);
             Stream.of("anyOf", "oneOf").filter(schema::has).map(schema::get).forEach(choices::add);
         }
-        return new Written(schemas, choices);
+        return new Written(schemas, choices, written.chosenAmong());
     }
 
     private Optional<String> whyNot(JsonNode reader, Written written, String path) {
@@ -140,7 +147,8 @@ final class JsonComparison {
     private Optional<String> whyNotEachChoice(JsonNode reader, Written written, String path) {
         Written rest = new Written(
                 written.schemas(),
-                written.choices().subList(1, written.choices().size()));
+                written.choices().subList(1, written.choices().size()),
+                written.choices().getFirst().size());
         return first(written.choices().get(0), branch -> whyNot(reader, and(rest, branch), path));
     }
 
@@ -168,13 +176,31 @@ final class JsonComparison {
             cause = (reader.has("$ref") ? whyNotPart.apply(readers.targetOf(reader)) : Optional.<String>empty())
                     .or(() -> first(reader.path("allOf"), whyNotPart))
                     .or(() -> whyNoBranch(reader.path("anyOf"), whyNotPart, type, path))
-                    .or(() -> whyNoBranch(reader.path("oneOf"), whyNotPart, type, path));
+                    .or(() -> whyNoBranch(reader.path("oneOf"), whyNotPart, type, path))
+                    .or(() -> whySeveralBranches(reader.path("oneOf"), written, whyNotPart, path));
         }
         outermost.depth--;
         return cause;
     }
 
-    /** Like other registries, this does not check that only one branch of {@code oneOf} accepts a document. */
+    /**
+     * A {@code oneOf} that has gained a branch refuses the documents that now fit two. This finds only two branches that accept
+     * all of them. Without a new branch, the writer has refused such documents too.
+     */
+    private static Optional<String> whySeveralBranches(
+            JsonNode branches, Written written, Function<JsonNode, Optional<String>> whyNotBranch, String path) {
+        return branches.size() > written.chosenAmong()
+                        && branches.valueStream()
+                                        .filter(branch ->
+                                                whyNotBranch.apply(branch).isEmpty())
+                                        .limit(2)
+                                        .count()
+                                > 1
+                ? Optional.of(JsonConstraints.describe(path)
+                        + " has two branches of 'oneOf' that both accept those records, so it refuses them")
+                : Optional.empty();
+    }
+
     private static Optional<String> whyNoBranch(
             JsonNode branches, Function<JsonNode, Optional<String>> whyNotBranch, String type, String path) {
         if (branches.isMissingNode()) {

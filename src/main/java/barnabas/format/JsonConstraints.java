@@ -267,14 +267,14 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
                                         >= writer.get(keyword).size()));
         boolean combines = Stream.of("$ref", "allOf", "anyOf", "oneOf", "dependentSchemas", "if")
                 .anyMatch(writer::has);
-        return hasAllNames && hasAllRests && (!combines || comparison.hasEqualDocuments());
+        return hasAllNames && hasAllRests && !combines;
     }
 
     /** Equal texts can refer to different schemas, so schemas are equal if each accepts the other. */
     private boolean isEqual(String keyword, JsonNode writer) {
         JsonNode read = reader.path(keyword);
         JsonNode wrote = writer.path(keyword);
-        if (keyword.startsWith("$") && !read.isMissingNode() && !comparison.hasEqualDocuments()) {
+        if (keyword.startsWith("$") && !read.isMissingNode()) {
             return false; // What such a reference names is only known while a record is checked.
         }
         boolean areSchemas = JsonKeywords.hasSchemas(keyword) && !read.isMissingNode() && !wrote.isMissingNode();

@@ -9,11 +9,15 @@ import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A JSON Schema with the documents that it refers to. A {@code $ref} resolves among these, and is never fetched (rule R15). */
@@ -24,6 +28,7 @@ final class JsonDocuments {
     private static final int ADDRESS_CHARS_MAX = 1000;
 
     private final JsonNode root;
+    private final JsonDraft draft;
     private final List<Analysis.Dependency> dependencies;
     private final List<JsonNode> ownSchemas = new ArrayList<>();
 
@@ -33,27 +38,40 @@ final class JsonDocuments {
     /** For each schema with a {@code $ref}, the address against which that is resolved. */
     private final IdentityHashMap<JsonNode, String> bases = new IdentityHashMap<>();
 
+    private final Set<String> patterns = new HashSet<>();
+
     private int schemaCount;
 
     private JsonDocuments(JsonNode root, List<Analysis.Dependency> dependencies) {
         this.root = root;
+        this.draft = JsonDraft.of(root);
         this.dependencies = dependencies;
     }
 
     static JsonDocuments of(String text, List<Analysis.Dependency> dependencies) {
+        return of(text, dependencies, UnaryOperator.identity());
+    }
+
+    private static JsonDocuments of(
+            String text, List<Analysis.Dependency> dependencies, UnaryOperator<JsonNode> change) {
         JsonText.requireFewTokens(Stream.concat(
                         Stream.of(text),
                         dependencies.stream().map(each -> each.schema().text()))
                 .toList());
-        JsonDocuments documents = new JsonDocuments(JsonText.parse(text), dependencies);
+        JsonDocuments documents = new JsonDocuments(change.apply(JsonText.parse(text)), dependencies);
         documents.byAddress.put("", documents.root);
         documents.index(documents.root, "", true);
         for (Analysis.Dependency dependency : dependencies) {
-            JsonNode document = JsonText.parse(dependency.schema().text());
+            JsonNode document = change.apply(JsonText.parse(dependency.schema().text()));
             documents.byAddress.putIfAbsent(dependency.name(), document);
             documents.index(document, dependency.name(), false);
         }
         return documents;
+    }
+
+    /** What a comparison looks at. */
+    JsonDocuments withoutIgnoredKeywords() {
+        return of(root.toString(), dependencies, JsonDraft::withoutIgnoredKeywords);
     }
 
     JsonDocuments withRoot(String text) {
@@ -80,6 +98,10 @@ final class JsonDocuments {
         if (isOwn) {
             ownSchemas.add(schema);
         }
+        if (schema.path("pattern").isTextual()) {
+            patterns.add(schema.get("pattern").textValue());
+        }
+        schema.path("patternProperties").fieldNames().forEachRemaining(patterns::add);
         for (JsonNode inner : JsonKeywords.subschemas(schema)) {
             index(inner, base, isOwn);
         }
@@ -138,21 +160,47 @@ final class JsonDocuments {
 
     /** Up to draft 7, the keywords beside a {@code $ref} do not count. */
     boolean isOnlyReference(JsonNode schema) {
-        return schema.has("$ref") && root.path("$schema").asText().contains("/draft-0");
+        return schema.has("$ref") && draft.ignoresKeywordsBesideReference();
     }
 
-    /** The schema with this {@code $id}. */
-    Optional<JsonNode> documentAt(String address) {
-        return Optional.ofNullable(byAddress.get(address));
+    /**
+     * The document that a validator means by an absolute address: the one with this name or {@code $id}, else the one whose name
+     * leads there from the root, else the one whose name is the longest end of the address.
+     */
+    Optional<JsonNode> documentAt(String absolute) {
+        String address = absolute.startsWith(JsonDraft.BASE) ? absolute.substring(JsonDraft.BASE.length()) : absolute;
+        String base = documentOf(root.path(root.has("$id") ? "$id" : "id").asText(""));
+        return Optional.ofNullable(byAddress.get(address))
+                .or(() -> dependencies.stream()
+                        .map(Analysis.Dependency::name)
+                        .filter(name -> resolve(base, name).equals(address))
+                        .findFirst()
+                        .map(byAddress::get))
+                .or(() -> dependencies.stream()
+                        .map(Analysis.Dependency::name)
+                        .filter(name -> address.endsWith("/" + name))
+                        .max(Comparator.comparingInt(String::length))
+                        .map(byAddress::get));
     }
 
-    List<Analysis.Dependency> dependencies() {
-        return dependencies;
+    /** Whether the other documents differ from these only in titles, descriptions, comments and examples. */
+    boolean differsOnlyInWords(JsonDocuments other) {
+        return dependencies.equals(other.dependencies) && withoutWords(root).equals(withoutWords(other.root));
+    }
+
+    private static JsonNode withoutWords(JsonNode schema) {
+        return JsonKeywords.changedCopy(
+                schema, each -> each.remove(List.of("title", "description", "$comment", "examples")));
     }
 
     /** The root and its subschemas, without those of the dependencies. */
     List<JsonNode> ownSchemas() {
         return ownSchemas;
+    }
+
+    /** The different patterns of all documents. */
+    Set<String> patterns() {
+        return patterns;
     }
 
     int schemaCount() {

@@ -2,9 +2,13 @@ package barnabas.format;
 
 import barnabas.schema.SchemaError;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The keywords of JSON Schema, and which values they take. Other keywords only describe, and constrain nothing. */
@@ -70,6 +74,18 @@ final class JsonKeywords {
             }
         });
         return inner;
+    }
+
+    /** Changes a copy of the document, and of each schema within it. */
+    static JsonNode changedCopy(JsonNode document, Consumer<ObjectNode> change) {
+        JsonNode copy = document.deepCopy();
+        for (Deque<JsonNode> open = new ArrayDeque<>(List.of(copy)); !open.isEmpty(); ) {
+            if (open.remove() instanceof ObjectNode schema) {
+                change.accept(schema);
+                open.addAll(subschemas(schema));
+            }
+        }
+        return copy;
     }
 
     /** Checks the keywords of one schema, without those of its subschemas. */

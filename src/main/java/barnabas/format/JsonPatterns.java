@@ -1,16 +1,27 @@
 package barnabas.format;
 
 import barnabas.schema.SchemaError;
+import barnabas.schema.SchemaRefusal;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 
-/** Compiles the patterns of JSON Schemas with RE2, which matches in linear time. Each method throws a {@link SchemaRefusal}. */
+/**
+ * Compiles the patterns of one JSON Schema with RE2, which matches in linear time. Equal patterns are compiled once. Each method
+ * throws a {@link SchemaRefusal}.
+ */
 final class JsonPatterns {
     /** RE2 needs memory for each repetition of a pattern, and nested counts multiply. */
     private static final int SIZE_MAX = 10_000;
+
+    /** For all different patterns of a schema. Compiled, they take about 10 MB. */
+    private static final int TOTAL_SIZE_MAX = 50_000;
 
     private static final int CHARS_MAX = 2000;
 
@@ -18,14 +29,46 @@ final class JsonPatterns {
     private static final Pattern TOKEN = Pattern.compile(
             "(?s)\\{(?:\\d+,)?(\\d{1,9}),?}|\\\\[xpP]\\{\\w*}|\\\\Q.*?\\\\E|\\\\.|\\[\\^?]?(?:\\[:\\^?\\w+:]|\\\\.|[^]])*]|.");
 
-    private JsonPatterns() {}
+    private final Set<String> counted = new HashSet<>();
+    private final Map<String, Pattern> compiled = new HashMap<>();
+    private int totalSize;
 
-    /** About how large the compiled pattern is. A count multiplies what precedes it. */
+    /** Adds a pattern to those of the schema, without compiling it. One that is too large by itself is never compiled. */
+    void count(String pattern) {
+        if (counted.add(pattern) && size(pattern) <= SIZE_MAX) {
+            totalSize += (int) size(pattern);
+        }
+        if (totalSize > TOTAL_SIZE_MAX) {
+            throw SchemaError.TOO_LARGE.because(
+                    "With their counts written out, the different patterns of the schema have more than "
+                            + TOTAL_SIZE_MAX + " characters together.");
+        }
+    }
+
+    Pattern compileOnce(String pattern) {
+        count(pattern);
+        return compiled.computeIfAbsent(pattern, JsonPatterns::compile);
+    }
+
+    /** About how large the compiled pattern is. */
     static int instructions(String pattern) {
+        long size = size(pattern);
+        if (size > SIZE_MAX) {
+            throw SchemaError.TOO_LARGE.because("The pattern '" + pattern + "' is too large to be used.");
+        }
+        return (int) size;
+    }
+
+    /** A count multiplies what precedes it. Beyond the limit, the result is any higher number. */
+    private static long size(String pattern) {
+        if (pattern.length() > CHARS_MAX) {
+            return Long.MAX_VALUE;
+        }
         Deque<Long> beforeGroups = new ArrayDeque<>();
         long size = 0;
         long ofLast = 0;
-        for (Matcher token = TOKEN.matcher(pattern); token.find(); ) {
+        for (Matcher token = TOKEN.matcher(EcmaPatterns.withEscapesOfRe2(pattern));
+                size <= SIZE_MAX && token.find(); ) {
             if (token.group(1) != null) {
                 long repeated = ofLast * Math.max(1, Integer.parseInt(token.group(1)));
                 size += repeated - ofLast;
@@ -39,17 +82,14 @@ final class JsonPatterns {
                 ofLast = token.group().startsWith("\\Q") ? token.group().length() : 1;
                 size += ofLast;
             }
-            if (size > SIZE_MAX || pattern.length() > CHARS_MAX) {
-                throw SchemaError.TOO_LARGE.because("The pattern '" + pattern + "' is too large to be used.");
-            }
         }
-        return (int) size;
+        return size;
     }
 
     static Pattern compile(String pattern) {
         instructions(pattern);
         try {
-            return Pattern.compile(pattern);
+            return Pattern.compile(EcmaPatterns.withCountsOfRe2(TOKEN.matcher(EcmaPatterns.withEscapesOfRe2(pattern))));
         } catch (PatternSyntaxException unknownToRe2) {
             throw SchemaError.INVALID_SCHEMA.because("The pattern '" + pattern
                     + "' cannot be used, because RE2 does not know its syntax: " + unknownToRe2.getDescription() + ".");

@@ -2,10 +2,12 @@ package barnabas.format;
 
 import barnabas.schema.Analysis;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A parsed JSON Schema, of any draft from 4 to 2020-12. */
 final class JsonSchema implements ParsedSchema {
     private final JsonDocuments documents;
+    private @Nullable JsonDocuments constraints;
 
     private JsonSchema(JsonDocuments documents) {
         this.documents = documents;
@@ -17,6 +19,7 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public void requireValid() {
+        documents.patterns().forEach(new JsonPatterns()::count);
         documents.ownSchemas().forEach(schema -> {
             JsonKeywords.requireValid(schema);
             if (schema.path("$ref").isTextual()) {
@@ -42,7 +45,14 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public Stream<String> whyCannotRead(ParsedSchema writer) {
-        return new JsonComparison(documents, ((JsonSchema) writer).documents).firstCause().stream();
+        return new JsonComparison(constraints(), ((JsonSchema) writer).constraints()).firstCause().stream();
+    }
+
+    private JsonDocuments constraints() {
+        if (constraints == null) {
+            constraints = documents.withoutIgnoredKeywords();
+        }
+        return constraints;
     }
 
     @Override

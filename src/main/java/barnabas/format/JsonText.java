@@ -10,15 +10,19 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Reads JSON that a user has sent, within the limits of rule R17. */
@@ -71,13 +75,16 @@ public final class JsonText {
 
     /** The JSON of a record that is to be encoded. A repeated key would lose one of its values. */
     static JsonNode parseRecord(byte[] json) throws IOException {
-        JsonNode tree = MAPPER.reader()
-                .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                .readTree(StandardCharsets.UTF_8
-                        .newDecoder()
-                        .decode(ByteBuffer.wrap(json))
-                        .toString()
-                        .replaceFirst("^\uFEFF", ""));
+        String text = StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(json))
+                .toString()
+                .replaceFirst("^\uFEFF", "");
+        ObjectReader reader = MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
+        JsonNode tree;
+        try (JsonParser parser = new WithNegativeZero(reader.createParser(text))) {
+            tree = Objects.<JsonNode>requireNonNullElse(reader.readTree(parser), MissingNode.getInstance());
+        }
         if (tree.isMissingNode()) {
             throw new UnfitRecordException("it is empty, and has to be JSON");
         } else if (hasValue(tree, JsonText::hasHugeExponent)) {
@@ -86,6 +93,18 @@ public final class JsonText {
             throw new UnfitRecordException("it has half of a Unicode surrogate pair");
         }
         return tree;
+    }
+
+    /** A {@code BigDecimal} has no negative zero. Jackson makes a double of each number that is called special here. */
+    private static final class WithNegativeZero extends JsonParserDelegate {
+        WithNegativeZero(JsonParser parser) {
+            super(parser);
+        }
+
+        @Override
+        public boolean isNaN() throws IOException {
+            return getText().matches("-0\\.?0*([eE].*)?");
+        }
     }
 
     private static boolean hasValue(JsonNode json, Predicate<JsonNode> wanted) {

@@ -68,7 +68,11 @@ final class JsonToAvro {
     private int steps;
 
     byte[] convert(JsonNode json, Schema type) throws IOException {
-        write(json, type, new Place(null, "", 0, false));
+        Place top = new Place(null, "", 0, false);
+        if (type.getType() == Schema.Type.BYTES) {
+            return bytes(json, type, top);
+        }
+        write(json, type, top);
         return output.toByteArray();
     }
 
@@ -84,7 +88,13 @@ final class JsonToAvro {
             case FLOAT -> avro.writeFloat(Float.parseFloat(floatingPoint(json, type, place)));
             case DOUBLE -> avro.writeDouble(Double.parseDouble(floatingPoint(json, type, place)));
             case STRING ->
-                avro.writeString(require(json.isTextual(), json, type, place).textValue());
+                avro.writeString(require(
+                                json.isTextual()
+                                        && (place.inDefault() || AvroLogicalTypes.fitsIfUuid(type, json.textValue())),
+                                json,
+                                type,
+                                place)
+                        .textValue());
             case BYTES -> avro.writeBytes(bytes(json, type, place));
             case FIXED -> {
                 byte[] bytes = bytes(json, type, place);
@@ -111,8 +121,9 @@ final class JsonToAvro {
     }
 
     private static String floatingPoint(JsonNode json, Schema type, Place place) {
-        if (json.isTextual() && SPECIAL_NUMBERS.contains(json.textValue())) {
-            return json.textValue();
+        // Avro has turned the text of a default into a number already.
+        if ((json.isTextual() || place.inDefault()) && SPECIAL_NUMBERS.contains(json.asText())) {
+            return json.asText();
         }
         double rounded = type.getType() == Schema.Type.FLOAT ? json.floatValue() : json.doubleValue();
         return require(json.isNumber() && Double.isFinite(rounded), json, type, place)
@@ -133,7 +144,10 @@ final class JsonToAvro {
         return json.textValue().getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Takes the branch that the JSON names, else the first one that fits. A number prefers a branch that keeps it as it is. */
+    /**
+     * Takes the branch that the JSON names, else the first one that fits. A number or a text prefers a branch that keeps it as it
+     * is. An object that fits two branches is refused, because the branch is a part of its meaning.
+     */
     private void union(JsonNode json, Schema type, Place place) throws IOException {
         String name = json.isObject() && json.size() == 1 && !place.inDefault()
                 ? json.fieldNames().next()
@@ -149,22 +163,39 @@ final class JsonToAvro {
             attempts.sort(Comparator.comparingInt(
                     attempt -> rankForNumber(type.getTypes().get(attempt.getKey()))));
         }
+        if (json.isTextual() && !place.inDefault()) {
+            attempts.sort(Comparator.comparing(attempt ->
+                    ROUNDING.contains(type.getTypes().get(attempt.getKey()).getType())));
+        }
         if (named != null) {
             // A map, or a record, can have a key with the name of the branch.
             attempts.add(AvroCodec.namesItsBranch(type) ? 0 : attempts.size(), Map.entry(named, json.get(name)));
         }
         steps += type.getTypes().size();
         List<UnfitRecordException> faults = new ArrayList<>();
-        int size = output.size();
+        boolean mayBeAmbiguous = json.isObject() && named == null && !place.inDefault();
+        List<String> fitting = new ArrayList<>();
         for (Map.Entry<Integer, JsonNode> attempt : attempts) {
+            Schema branch = type.getTypes().get(attempt.getKey());
+            int size = output.size();
             try {
                 avro.writeIndex(attempt.getKey());
-                write(attempt.getValue(), type.getTypes().get(attempt.getKey()), place);
-                return;
+                write(attempt.getValue(), branch, place);
+                fitting.add(branch.getFullName());
             } catch (UnfitRecordException fault) {
                 output.truncate(size);
                 faults.add(fault);
             }
+            if (fitting.size() > (mayBeAmbiguous ? 1 : 0)) {
+                break;
+            }
+        }
+        if (fitting.size() > 1) {
+            throw place.fault("fits both " + String.join(" and ", fitting) + ", so it has to name one, as in {\""
+                    + fitting.getFirst() + "\": ...}");
+        }
+        if (!fitting.isEmpty()) {
+            return;
         }
         throw faults.size() == 1 || (named != null && !faults.isEmpty()) ? faults.get(0) : mismatch(json, type, place);
     }
@@ -238,7 +269,7 @@ final class JsonToAvro {
                 "one of the types "
                         + type.getTypes().stream().map(Schema::getFullName).toList();
             case FIXED -> "a string of " + type.getFixedSize() + " bytes";
-            default -> "of the type " + type.getFullName();
+            default -> "of the type " + (AvroLogicalTypes.fitsIfUuid(type, "") ? type.getFullName() : "uuid");
         };
     }
 }

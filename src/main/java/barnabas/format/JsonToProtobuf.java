@@ -2,6 +2,7 @@ package barnabas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -13,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,8 +36,17 @@ record JsonToProtobuf(TypeRegistry types) {
         return record.build();
     }
 
-    /** The library takes an array of one value for that value, and 31 February for 3 March. */
-    private static void refuseGuesses(JsonNode json, Descriptor type, String path) {
+    /** The library takes an array of one value for that value, 31 February for 3 March, 5 for "5", and -0.0 for 0.0. */
+    private void refuseGuesses(JsonNode json, Descriptor type, String path) {
+        if (type.getFullName().equals(ProtobufFiles.ANY) && json instanceof ObjectNode any && any.has("@type")) {
+            Descriptor held = Objects.requireNonNull(
+                    ProtobufFiles.heldByAny(any.get("@type").asText(), types));
+            boolean hasOwnJson = held.getFile().getPackage().equals("google.protobuf");
+            refuseGuesses(hasOwnJson ? any.path("value") : any.deepCopy().without("@type"), held, path);
+        }
+        if (type.getFile().getName().equals("google/protobuf/wrappers.proto")) {
+            refuseConversion(json, type.findFieldByNumber(1), path);
+        }
         if (type.getFullName().equals("google.protobuf.Timestamp") && !json.isNull()) {
             try {
                 DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(json.asText());
@@ -55,8 +66,23 @@ record JsonToProtobuf(TypeRegistry types) {
                     throw UnfitRecordException.at(inner, "cannot have an array as a value");
                 } else if (message != null) {
                     refuseGuesses(value, message, inner);
+                } else {
+                    refuseConversion(value, ofValues, inner);
                 }
             }
+        }
+    }
+
+    private static void refuseConversion(JsonNode value, FieldDescriptor field, String path) {
+        boolean isText =
+                field.getType() == FieldDescriptor.Type.STRING || field.getType() == FieldDescriptor.Type.BYTES;
+        if (isText && (value.isNumber() || value.isBoolean())) {
+            throw UnfitRecordException.at(path, "has to be a string, but is " + value);
+        }
+        boolean hasFraction =
+                field.getType() == FieldDescriptor.Type.FLOAT || field.getType() == FieldDescriptor.Type.DOUBLE;
+        if (hasFraction && value.asText().matches("-0\\.?0*")) {
+            throw UnfitRecordException.at(path, "is a negative zero, which Protobuf's parser of JSON would store as 0");
         }
     }
 

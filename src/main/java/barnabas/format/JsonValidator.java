@@ -1,6 +1,8 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.ExecutionConfig;
 import com.networknt.schema.ExecutionContext;
@@ -28,20 +30,23 @@ final class JsonValidator {
     private static final int STEPS_OF_ERROR = 20;
 
     private final Schema schema;
+    private final JsonDraft draft;
 
     JsonValidator(JsonDocuments documents) {
+        JsonPatterns patterns = new JsonPatterns();
+        documents.patterns().forEach(patterns::count);
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()
-                .regularExpressionFactory(JsonValidator::compile)
+                .regularExpressionFactory(pattern -> compile(patterns, pattern))
                 .formatAssertionsEnabled(false)
                 .preloadSchema(false)
                 .pathType(PathType.JSON_PATH)
                 .locale(Locale.ENGLISH)
                 .build();
-        // Confluent's serializers take this draft for a schema that names none.
+        this.draft = JsonDraft.of(documents.root());
         this.schema = SchemaRegistry.withDefaultDialect(
                         SpecificationVersion.DRAFT_7,
                         registry -> registry.schemaRegistryConfig(config).schemaLoader(new OnlyReferences(documents)))
-                .getSchema(documents.root());
+                .getSchema(JsonDraft.forValidator(documents.root()));
     }
 
     /** The library's own loader would also read the class path. */
@@ -56,11 +61,9 @@ final class JsonValidator {
         @Override
         public InputStreamSource getSchemaResource(AbsoluteIri iri) {
             String address = iri.toString();
-            String text = documents.dependencies().stream()
-                    .filter(each -> address.equals(each.name()) || address.endsWith("/" + each.name()))
-                    .map(each -> each.schema().text())
-                    .findFirst()
-                    .or(() -> documents.documentAt(address).map(JsonNode::toString))
+            String text = documents
+                    .documentAt(address)
+                    .map(document -> JsonDraft.forValidator(document).toString())
                     .orElseThrow(() -> new UnfitRecordException(
                             "the schema needs '" + address + "', which is none of its references"));
             return () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
@@ -68,18 +71,38 @@ final class JsonValidator {
     }
 
     /** Java's own patterns can take exponential time. */
-    private static RegularExpression compile(String pattern) {
-        com.google.re2j.Pattern compiled = JsonPatterns.compile(pattern);
+    private static RegularExpression compile(JsonPatterns patterns, String pattern) {
+        com.google.re2j.Pattern compiled = patterns.compileOnce(pattern);
         return text -> compiled.matcher(text).find();
     }
 
     void requireFit(JsonNode record) {
         ExecutionContext context = new Counting(schema.createExecutionContext().getExecutionConfig());
-        schema.validate(context, record);
+        schema.validate(context, draft.comparesNumbersByValue() ? withPlainIntegers(record) : record);
         context.getErrors().stream().findFirst().ifPresent(error -> {
             String path = error.getInstanceLocation().toString().replaceFirst("^\\$\\.?", "");
             throw UnfitRecordException.at(path, "does not fit: " + error.getMessage());
         });
+    }
+
+    /** The library takes 1 and 1.0 for different items. */
+    private static JsonNode withPlainIntegers(JsonNode json) {
+        if (json.isFloatingPointNumber() && json.canConvertToExactIntegral()) {
+            return JsonText.parse(json.bigIntegerValue().toString());
+        }
+        if (json.isArray()) {
+            return JsonNodeFactory.instance
+                    .arrayNode()
+                    .addAll(json.valueStream()
+                            .map(JsonValidator::withPlainIntegers)
+                            .toList());
+        }
+        if (json.isObject()) {
+            ObjectNode copy = JsonNodeFactory.instance.objectNode();
+            json.forEachEntry((name, value) -> copy.set(name, withPlainIntegers(value)));
+            return copy;
+        }
+        return json;
     }
 
     private static final class Counting extends ExecutionContext {

@@ -29,6 +29,11 @@ sealed interface ParsedSchema permits AvroSchema, JsonSchema, ProtobufSchema {
         return JsonText.sorted(JsonText.parse(canonicalText()));
     }
 
+    /** The same, with the referenced types written out where the format allows that. */
+    default String textWithReferences() {
+        return normalText();
+    }
+
     /** What the registry stores for this schema, which is in the wanted form already. */
     default Schema toStore(Schema sent, Analysis.Form form) {
         return form == Analysis.Form.AS_SENT ? sent : sent.withText(canonicalText());

@@ -2,8 +2,10 @@ package barnabas.format;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
@@ -15,8 +17,10 @@ import java.io.OutputStream;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +42,50 @@ final class ProtobufCodec implements RecordCodec {
     public void decode(ByteBuffer indexes, ByteBuffer payload, JsonGenerator json) throws IOException {
         Descriptor type = readIndexes(indexes);
         new ProtobufRecordSize(types).requireWithinLimits(type, payload.duplicate());
+        Message record = parse(type, payload);
+        requireAllKnown(record, "");
         LimitedText printed = ((LimitedText) json.getOutputTarget()).emptyWithSameLimit();
         JsonFormat.printer()
                 .usingTypeRegistry(types)
                 .preservingProtoFieldNames()
                 .omittingInsignificantWhitespace()
-                .appendTo(parse(type, payload), printed);
+                .appendTo(record, printed);
         // The library escapes characters such as < and =, which a search would then miss.
         JsonOutput.copy(new StringReader(printed.toString()), json);
+    }
+
+    /** The JSON would lack extensions, fields that the schema does not have, and unknown values of proto2's enums. */
+    private void requireAllKnown(Message message, String path) throws IOException {
+        Descriptor type = message.getDescriptorForType();
+        if (!message.getUnknownFields().isEmpty()) {
+            int number = Collections.min(message.getUnknownFields().asMap().keySet());
+            FieldDescriptor field = type.findFieldByNumber(number);
+            throw field == null
+                    ? UnfitRecordException.at(
+                            path,
+                            "has a field with the number " + number + ", which "
+                                    + (type.isExtensionNumber(number) ? "is an extension" : "is not in the schema"))
+                    : UnfitRecordException.at(
+                            UnfitRecordException.pathOf(path, field.getName()),
+                            "has a value that its type does not have");
+        }
+        if (type.getFullName().equals(ProtobufFiles.ANY)) {
+            Descriptor held = ProtobufFiles.heldByAny((String) message.getField(type.findFieldByNumber(1)), types);
+            if (held != null) {
+                requireAllKnown(
+                        parse(held, ((ByteString) message.getField(type.findFieldByNumber(2))).asReadOnlyByteBuffer()),
+                        path);
+            }
+        }
+        for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
+            for (Object value : field.getValue() instanceof List<?> repeated ? repeated : List.of(field.getValue())) {
+                if (value instanceof Message inner) {
+                    requireAllKnown(
+                            inner,
+                            UnfitRecordException.pathOf(path, field.getKey().getName()));
+                }
+            }
+        }
     }
 
     private static Message parse(Descriptor type, ByteBuffer payload) throws IOException {

@@ -54,12 +54,28 @@ final class ProtobufComparison {
                 compareLater(read, written);
             }
         }
+        compareExtensions(reader, writer);
         while (!uncompared.isEmpty() && causes.size() < SchemaAnalyser.INCOMPATIBILITIES_MAX) {
             Pair pair = uncompared.remove();
             compareFields(pair.read(), pair.written());
             compareOneofs(pair.read(), pair.written());
         }
         return causes;
+    }
+
+    private void compareExtensions(FileDescriptor reader, FileDescriptor writer) {
+        Map<String, FieldDescriptor> known = new HashMap<>();
+        ProtobufFiles.extensionsOf(reader).forEach(read -> known.put(placeOf(read), read));
+        for (FieldDescriptor written : ProtobufFiles.extensionsOf(writer)) {
+            FieldDescriptor read = known.get(placeOf(written));
+            if (read != null) {
+                compareTypes(read, written);
+            }
+        }
+    }
+
+    private static String placeOf(FieldDescriptor extension) {
+        return extension.getContainingType().getFullName() + " " + extension.getNumber();
     }
 
     private void compareLater(Descriptor read, Descriptor written) {

@@ -10,6 +10,7 @@ import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DurationProto;
 import com.google.protobuf.EmptyProto;
@@ -19,6 +20,7 @@ import com.google.protobuf.SourceContextProto;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.TypeProto;
+import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.WrappersProto;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,9 +37,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Links the files of one Protobuf schema. An import names a reference or a built-in file, and nothing is fetched (rule R15). */
 final class ProtobufFiles {
+    static final String ANY = "google.protobuf.Any";
+
     static final String NO_EDITIONS = "this registry knows proto2 and proto3, but no editions";
     static final String NO_GROUPS = "this registry does not know groups, so use a nested message";
 
@@ -189,5 +194,18 @@ final class ProtobufFiles {
             messages.addAll(messages.get(index).getNestedTypes());
         }
         return messages;
+    }
+
+    /** The message that an Any names with this URL; null if none of these types has that name. */
+    static @Nullable Descriptor heldByAny(String url, TypeRegistry types) {
+        return types.find(url.substring(url.lastIndexOf('/') + 1));
+    }
+
+    /** Those that the file and its messages declare. */
+    static List<FieldDescriptor> extensionsOf(FileDescriptor file) {
+        return Stream.concat(
+                        file.getExtensions().stream(),
+                        messagesOf(file).stream().flatMap(message -> message.getExtensions().stream()))
+                .toList();
     }
 }

@@ -31,9 +31,7 @@ final class ProtobufOptions {
 
     ProtobufOptions(FileDescriptor file) {
         for (FileDescriptor each : ProtobufFiles.withImports(file)) {
-            each.getExtensions().forEach(this::add);
-            ProtobufFiles.messagesOf(each)
-                    .forEach(message -> message.getExtensions().forEach(this::add));
+            ProtobufFiles.extensionsOf(each).forEach(this::add);
         }
     }
 

@@ -21,7 +21,7 @@ public final class SchemaAnalyser {
     static final int INCOMPATIBILITIES_MAX = 10;
 
     /** For all versions of a transitive check together. They take some seconds, in which no other schema is analysed. */
-    private static final long STEPS_MAX = 3_000_000;
+    static final long STEPS_MAX = 3_000_000;
 
     /** Parsing so many characters takes about as long as comparing one type. */
     private static final int CHARS_PER_STEP = 16;
@@ -40,11 +40,12 @@ public final class SchemaAnalyser {
         SchemaLimits.requireStorable(stored);
         Digests digests = new Digests(canonical.digest(), normalDigest(sent, parsed));
         Analysis.Comparison comparison = analysis.comparison();
-        if (comparison == null || comparison.accepted().contains(digests.canonical())) {
-            return new Analysis.Result(stored, digests, List.of());
+        Integer sameAs = new Lookalikes(sent, parsed).findSame(analysis.lookalikes());
+        if (sameAs != null || comparison == null || comparison.accepted().contains(digests.canonical())) {
+            return new Analysis.Result(stored, digests, List.of(), sameAs);
         }
         parsed.requireValid();
-        return new Analysis.Result(stored, digests, incompatibilities(sent.type(), parsed, comparison));
+        return new Analysis.Result(stored, digests, incompatibilities(sent.type(), parsed, comparison), null);
     }
 
     private static String normalDigest(Schema sent, ParsedSchema parsed) {
@@ -70,7 +71,7 @@ public final class SchemaAnalyser {
                         + ", and the new schema has " + type + ".");
             }
             ParsedSchema earlier = parseEarlier(version);
-            steps += schema.weight() + earlier.weight() + charsOf(version.schema()) / CHARS_PER_STEP;
+            steps += schema.weight() + stepsToParse(version, earlier);
             if (steps > STEPS_MAX) {
                 throw SchemaLimits.tooMuchToCompare();
             }
@@ -88,6 +89,10 @@ public final class SchemaAnalyser {
             }
         }
         return found;
+    }
+
+    static long stepsToParse(Analysis.Earlier version, ParsedSchema parsed) {
+        return parsed.weight() + charsOf(version.schema()) / CHARS_PER_STEP;
     }
 
     private static long charsOf(Analysis.Resolved resolved) {

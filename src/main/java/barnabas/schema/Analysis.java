@@ -10,23 +10,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param form which text the result has
  * @param comparison null if the schema only has to be recognized. Its names and defaults are not checked then
+ * @param lookalikes versions that may have this schema although their digests differ, the newest first (rule R11)
  */
-public record Analysis(Resolved schema, Form form, @Nullable Comparison comparison) {
+public record Analysis(Resolved schema, Form form, @Nullable Comparison comparison, List<Earlier> lookalikes) {
+    public Analysis(Resolved schema, Form form, @Nullable Comparison comparison) {
+        this(schema, form, comparison, List.of());
+    }
+
     /** What a list of a comparison takes for each schema in it. The texts belong to the registry's state. */
     private static final int LISTED_SCHEMA_BYTES = 64;
 
     /** The memory that this analysis holds besides the schema of its request. */
     long listBytes() {
-        return comparison == null
-                ? 0
-                : LISTED_SCHEMA_BYTES
-                        * (comparison.accepted().size()
-                                + comparison.earlier().stream()
-                                        .mapToLong(version -> 1L
-                                                + version.schema()
-                                                        .dependencies()
-                                                        .size())
-                                        .sum());
+        long compared = comparison == null ? 0 : comparison.accepted().size() + count(comparison.earlier());
+        return LISTED_SCHEMA_BYTES * (compared + count(lookalikes));
+    }
+
+    private static long count(List<Earlier> versions) {
+        return versions.stream()
+                .mapToLong(version -> 1L + version.schema().dependencies().size())
+                .sum();
     }
 
     public enum Form {
@@ -59,6 +62,14 @@ public record Analysis(Resolved schema, Form form, @Nullable Comparison comparis
      */
     public record Comparison(Compatibility level, List<Earlier> earlier, Set<String> accepted) {}
 
-    /** The schema in the wanted form. Each incompatibility is a sentence that names the field and the version. */
-    public record Result(Schema schema, Digests digests, List<String> incompatibilities) {}
+    /**
+     * The schema in the wanted form. Each incompatibility is a sentence that names the field and the version.
+     *
+     * @param sameAs the number of the lookalike that has this schema; null if none has
+     */
+    public record Result(
+            Schema schema,
+            Digests digests,
+            List<String> incompatibilities,
+            @Nullable Integer sameAs) {}
 }

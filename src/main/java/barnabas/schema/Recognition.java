@@ -4,10 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds the version of a subject that has a client's schema, if possible without parsing the schema again. */
 final class Recognition {
     private static final int REMEMBERED_MAX = 10_000;
+
+    /** With their references, so many stay within the limit of a comparison. */
+    private static final int LOOKALIKES_MAX =
+            SchemaLimits.COMPARED_SCHEMAS_MAX / (1 + SchemaLimits.REFERENCED_SCHEMAS_MAX);
 
     private final SchemaState state;
 
@@ -40,6 +45,24 @@ final class Recognition {
     Optional<Version> find(String subject, Digests digests, Visibility visibility, boolean triesNormalForm) {
         Optional<Version> same = newestWithEqual(Digests::canonical, subject, digests, visibility);
         return triesNormalForm ? same.or(() -> newestWithEqual(Digests::normal, subject, digests, visibility)) : same;
+    }
+
+    /** The versions that may have a client's schema although no digest shows it, the newest first (rule R11). */
+    Stream<Version> lookalikes(String subject, Schema sent, Visibility visibility) {
+        return state.newestFirst(subject, visibility)
+                .filter(version -> {
+                    Schema stored = state.requireSchema(version.id()).schema();
+                    boolean mayBeWrittenOut = sent.type() == SchemaType.AVRO
+                            && sent.references().isEmpty()
+                            && !stored.references().isEmpty();
+                    return stored.type() == sent.type()
+                            && (mayBeWrittenOut || (namesVersion(stored) && !namesVersion(sent)));
+                })
+                .limit(LOOKALIKES_MAX);
+    }
+
+    private static boolean namesVersion(Schema schema) {
+        return schema.metadata() != null && schema.metadata().contains(Schema.VERSION_PROPERTY);
     }
 
     private Optional<Version> newestWithEqual(

@@ -42,14 +42,25 @@ final class Registrations {
         // Rule R12: the normal form is tried anyway, so it does not matter whether the client asks for that.
         Schema schema = references.withNumbers(request.schema(), Visibility.ALL);
         Optional<Digests> digests = analysed == null ? recognition.digestsOf(schema) : Optional.of(analysed.digests());
-        if (digests.isEmpty()) {
-            return new Analyse(new Analysis(references.resolve(schema), Analysis.Form.AS_SENT, null));
+        Optional<Version> found = digests.flatMap(
+                        known -> recognition.find(request.subject(), known, request.visibility(), true))
+                .or(() -> sameAs(request.subject(), analysed, request.visibility()));
+        if (found.isEmpty() && analysed == null) {
+            List<Analysis.Earlier> lookalikes =
+                    earlier(recognition.lookalikes(request.subject(), schema, request.visibility()));
+            if (digests.isEmpty() || !lookalikes.isEmpty()) {
+                return new Analyse(new Analysis(references.resolve(schema), Analysis.Form.AS_SENT, null, lookalikes));
+            }
         }
-        Version version = recognition
-                .find(request.subject(), digests.get(), request.visibility(), true)
-                .orElseThrow(() -> SchemaError.UNKNOWN_SCHEMA.because(
-                        "The subject '" + request.subject() + "' has no version with this schema."));
+        Version version = found.orElseThrow(() -> SchemaError.UNKNOWN_SCHEMA.because(
+                "The subject '" + request.subject() + "' has no version with this schema."));
         return new Respond(new FoundVersion(version, schemaOf(version)));
+    }
+
+    private Optional<Version> sameAs(String subject, Analysis.@Nullable Result analysed, Visibility visibility) {
+        return Optional.ofNullable(analysed)
+                .map(Analysis.Result::sameAs)
+                .flatMap(number -> state.version(new VersionKey(subject, number), visibility));
     }
 
     /** Lets later requests with the same text do without an analysis. */
@@ -128,8 +139,11 @@ final class Registrations {
 
     Decision register(Register request, Analysis.@Nullable Result analysed) {
         String subject = request.subject();
-        Optional<Registered> known =
-                analysed == null ? alreadyRegistered(request) : alreadyRegistered(request, analysed.digests());
+        Optional<Registered> known = analysed == null
+                ? alreadyRegistered(request)
+                : alreadyRegistered(request, analysed.digests())
+                        .or(() -> sameAs(subject, analysed, Visibility.LIVE)
+                                .map(version -> new Registered(version, schemaOf(version), false)));
         if (known.isPresent()) {
             return new Respond(known.get());
         }
@@ -137,7 +151,8 @@ final class Registrations {
             return new Analyse(new Analysis(
                     references.resolve(references.withNumbers(request.schema(), Visibility.LIVE)),
                     normalizes(request) ? Analysis.Form.NORMAL : Analysis.Form.CANONICAL,
-                    comparisonOfNewVersion(subject)));
+                    comparisonOfNewVersion(subject),
+                    earlier(recognition.lookalikes(subject, request.schema(), Visibility.LIVE))));
         }
         requireMayAdd(request);
         if (!analysed.incompatibilities().isEmpty()) {

@@ -25,6 +25,9 @@ public record Schema(
         List<SchemaReference> references,
         @Nullable String metadata,
         @Nullable String descriptor) {
+    /** Confluent's registry adds this property to the metadata of some versions. */
+    public static final String VERSION_PROPERTY = "confluent:version";
+
     /** What a reference takes besides its names, in memory and in a message. */
     private static final int REFERENCE_BYTES = 64;
 

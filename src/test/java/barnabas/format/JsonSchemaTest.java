@@ -11,6 +11,8 @@ import barnabas.schema.SchemaRefusal;
 import barnabas.schema.SchemaType;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The schemas of this test have single quotes in place of double ones. */
 class JsonSchemaTest {
     private static Schema schema(String text) {
-        return Schemas.of(SchemaType.JSON, text);
+        return Schemas.of(
+                SchemaType.JSON,
+                text.replace("DRAFT_2020", "'$schema':'https://json-schema.org/draft/2020-12/schema'"));
     }
 
     private static Analysis.Resolved alone(String text) {
@@ -31,6 +35,11 @@ class JsonSchemaTest {
 
     private static List<String> whyCannotRead(String reader, String writer) {
         return analyse(alone(reader), alone(writer)).incompatibilities();
+    }
+
+    /** Equal schemas are not compared at all. This one differs by a keyword that constrains nothing. */
+    private static String otherwiseEqual(String text) {
+        return "{'format':'other'," + text.substring(1);
     }
 
     /** The wide schema accepts all documents of the narrow one, and more. */
@@ -48,12 +57,12 @@ class JsonSchemaTest {
             {'maxLength':9}                                        | {'maxLength':8}
             {}                                                     | {'pattern':'^a'}
             {'minItems':1}                                         | {'minItems':1,'uniqueItems':true}
-            {'items':{'type':'number'}}                            | {'prefixItems':[{'type':'integer'}],'items':false}
+            {'items':{'type':'number'}}                            | {DRAFT_2020,'prefixItems':[{'type':'integer'}],'items':false}
             {'items':[{'type':'null'}]}                            | {'items':[{'type':'null'},{'type':'null'}]}
             {'required':['a']}                                     | {'required':['b','a']}
             {'properties':{'a':{'type':'null'}}}                   | {'additionalProperties':false}
             {'patternProperties':{'^a':{'type':'number'}}}         | {'properties':{'ab':{'const':1}},'additionalProperties':false}
-            {'dependentRequired':{'a':['b']}}                      | {'dependentRequired':{'a':['b','c']}}
+            {DRAFT_2020,'dependentRequired':{'a':['b']}}           | {DRAFT_2020,'dependentRequired':{'a':['b','c']}}
             {'not':{'type':'integer'}}                             | {'not':{'type':'number'}}
             {'allOf':[{'minimum':1},{'maximum':9}]}                | {'allOf':[{'maximum':8},{'minimum':2}]}
             {}                                                     | {'if':{'type':'string'},'then':{'minLength':1}}
@@ -63,13 +72,13 @@ class JsonSchemaTest {
     void aWiderSchemaReadsANarrowerOneAndNotTheOtherWayRound(String wide, String narrow) {
         assertThat(whyCannotRead(wide, narrow)).isEmpty();
         assertThat(whyCannotRead(narrow, wide)).hasSize(1);
-        assertThat(whyCannotRead(narrow, narrow)).isEmpty();
+        assertThat(whyCannotRead(narrow, otherwiseEqual(narrow))).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            {'unevaluatedProperties':false}                        | {'unevaluatedProperties':false,'properties':{'b':{}}}
-            {'$dynamicRef':'#/$defs/a','$defs':{'a':{'const':1}}}  | {'$dynamicRef':'#/$defs/a','$defs':{'a':{}}}
+            {DRAFT_2020,'unevaluatedProperties':false}             | {DRAFT_2020,'unevaluatedProperties':false,'properties':{'b':{}}}
+            {DRAFT_2020,'$dynamicRef':'#/$defs/a','$defs':{'a':{'const':1}}} | {DRAFT_2020,'$dynamicRef':'#/$defs/a','$defs':{'a':{}}}
             {'maxLength':5} | {'$schema':'http://json-schema.org/draft-07/schema#','$ref':'#/$defs/s','maxLength':5,'$defs':{'s':{}}}
             """)
     void equalKeywordsDoNotMakeSchemasCompatibleIfTheyMeanSomethingElse(String reader, String writer) {
@@ -159,20 +168,15 @@ class JsonSchemaTest {
         String wide = "{'properties':{"
                 + AvroTexts.fields(5000, at -> "'p" + at + "':{'type':['null','string'],'maxLength':9}") + "}}";
 
-        assertThat(whyCannotRead(wide, wide)).isEmpty();
+        assertThat(whyCannotRead(wide, otherwiseEqual(wide))).isEmpty();
     }
 
     static Stream<String> endlessComparisons() {
         String choices = AvroTexts.fields(40, at -> "{'anyOf':[{'minimum':1},{'minimum':2}]}");
-        String doubling = AvroTexts.fields(
-                40,
-                at -> "'d" + at + "':{'properties':{'a':{'$ref':'#/$defs/d" + (at + 1) + "'},'b':{'$ref':'#/$defs/d"
-                        + (at + 1) + "'}}}");
         return Stream.of(
                 "{'$ref':'#'}",
                 "{'anyOf':[{'$ref':'#'}]}",
                 "{'allOf':[" + choices + "]}",
-                "{'$ref':'#/$defs/d0','$defs':{" + doubling + ",'d40':{}}}",
                 "{'properties':{'a':{}},'patternProperties':{'((a{1000}){1000}){1000}':{}}}");
     }
 
@@ -180,9 +184,84 @@ class JsonSchemaTest {
     @MethodSource("endlessComparisons")
     @Timeout(20)
     void aComparisonThatWouldNotEndIsRefused(String text) {
-        assertThatThrownBy(() -> whyCannotRead(text, text))
+        assertThatThrownBy(() -> whyCannotRead(text, otherwiseEqual(text)))
                 .isInstanceOfSatisfying(
                         SchemaRefusal.class,
                         refusal -> assertThat(refusal.error()).isEqualTo(SchemaError.TOO_LARGE));
+    }
+
+    private static String recursive(String more) {
+        return IntStream.range(0, 7)
+                .mapToObj(each -> "'p" + each + "':{'$ref':'#'}")
+                .collect(Collectors.joining(",", "{" + more + "'type':'object','properties':{", "}}"));
+    }
+
+    private static String events(int count) {
+        String fields = IntStream.range(0, 10)
+                .mapToObj(each -> "'f" + each + "':{'type':'string'}")
+                .collect(Collectors.joining(","));
+        return IntStream.range(0, count)
+                .mapToObj(each -> "{'type':'object','additionalProperties':false,'required':['kind'],'properties':{"
+                        + fields + ",'kind':{'const':'event" + each + "'}}}")
+                .collect(Collectors.joining(",", "{'oneOf':[", "]}"));
+    }
+
+    @Test
+    void aRecursiveSchemaAndOneOfManyEventsGetASecondVersion() {
+        assertThat(whyCannotRead(recursive("'maxProperties':9,"), recursive("'maxProperties':8,")))
+                .isEmpty();
+        assertThat(whyCannotRead(recursive("'maxProperties':8,"), recursive("'maxProperties':9,")))
+                .isNotEmpty();
+        assertThat(whyCannotRead(events(31), events(30))).isEmpty();
+        assertThat(whyCannotRead(events(30), events(31))).isNotEmpty();
+    }
+
+    @Test
+    void otherWordsAloneAreCompatibleButAPropertyNamedTitleIsNoWord() {
+        String closed = "DRAFT_2020,'allOf':[{%s'properties':{'title':{'type':'%s'}}}],'unevaluatedProperties':false}";
+
+        assertThat(whyCannotRead(
+                        "{'title':'New'," + closed.formatted("'description':'more',", "string"),
+                        "{" + closed.formatted("", "string")))
+                .isEmpty();
+        assertThat(whyCannotRead("{" + closed.formatted("", "integer"), "{" + closed.formatted("", "string")))
+                .isNotEmpty();
+    }
+
+    /** While A is compared, B passes on the assumption that A does. A then fails, and the reader's other branch has B too. */
+    @Test
+    void aPairThatHasPassedOnAFalseAssumptionIsComparedAgain() {
+        String definitions =
+                "'definitions':{'A':{'type':'object','properties':{'b':{'$ref':'#/definitions/B'},'n':{'type':'%s'}}},"
+                        + "'B':{'type':'object','properties':{'a':{'$ref':'#/definitions/A'}}}}";
+        String properties = "'properties':{'first':%s,'second':{'$ref':'#/definitions/B'}}";
+        String reader = "{" + properties.formatted("{'anyOf':[{'$ref':'#/definitions/A'},true]}") + ","
+                + definitions.formatted("integer") + "}";
+        String writer =
+                "{" + properties.formatted("{'$ref':'#/definitions/A'}") + "," + definitions.formatted("string") + "}";
+
+        assertThat(whyCannotRead(reader, writer)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'oneOf':[{'type':'integer'},{'type':'null'},{'type':'number'}]}          | {'oneOf':[{'type':'integer'},{'type':'null'}]}
+            {'maxLength':3}                                                           | {'$ref':'#/definitions/a','maxLength':3,'definitions':{'a':{}}}
+            {'items':[{'type':'null'}]}                                               | {'prefixItems':[{'type':'null'}]}
+            {DRAFT_2020,'dependentRequired':{'a':['b']}}                              | {'dependentRequired':{'a':['b']}}
+            """)
+    void aReaderThatWouldRefuseRecordsOfTheWriterIsIncompatible(String reader, String writer) {
+        assertThat(whyCannotRead(reader, writer)).isNotEmpty();
+    }
+
+    @Test
+    void aSchemaThatIsUsedTwiceOnEachLevelIsComparedOnce() {
+        String doubling = AvroTexts.fields(
+                40,
+                at -> "'d" + at + "':{'properties':{'a':{'$ref':'#/$defs/d" + (at + 1) + "'},'b':{'$ref':'#/$defs/d"
+                        + (at + 1) + "'}}}");
+        String text = "{'$ref':'#/$defs/d0','$defs':{" + doubling + ",'d40':{}}}";
+
+        assertThat(whyCannotRead(text, otherwiseEqual(text))).isEmpty();
     }
 }

@@ -270,4 +270,17 @@ class ProtobufSchemaTest {
         }
         assertThat(refused).isBetween(100, 990);
     }
+
+    @Test
+    void anExtensionKeepsItsEncoding() {
+        String text = "syntax = 'proto2'; message R { extensions 10 to 15; } extend R { optional %s more = 10; }";
+        Schema before = Schemas.of(SchemaType.PROTOBUF, text.formatted("int32"));
+
+        assertThat(Schemas.whyCannotRead(Schemas.of(SchemaType.PROTOBUF, text.formatted("int64")), before))
+                .isEmpty();
+        assertThat(Schemas.whyCannotRead(Schemas.of(SchemaType.PROTOBUF, text.formatted("string")), before))
+                .singleElement()
+                .asString()
+                .contains("the field 'more'");
+    }
 }

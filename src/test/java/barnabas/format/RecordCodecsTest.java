@@ -22,10 +22,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule R21: records become JSON, and JSON becomes records. */
 class RecordCodecsTest {
@@ -137,7 +140,7 @@ class RecordCodecsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {'$ref':'file:///etc/passwd'}              | none of its references
             {'$ref':'classpath:application.conf'}      | none of its references
-            {'$schema':'http://127.0.0.1:1/meta'}      | 127.0.0.1:1/meta
+            {'$schema':'http://127.0.0.1:1/meta','type':'object'} | does not fit
             {'$ref':'#'}                               | too many steps
             {'anyOf':[{'items':{'$ref':'#'},'maxItems':0},{'items':{'$ref':'#'},'minItems':2}]} | too many steps
             """)
@@ -205,7 +208,8 @@ class RecordCodecsTest {
         Arrays.fill(endless, (byte) 2);
 
         assertThat(avroFailure("{'type':'array','items':'null'}", huge)).contains("more than 4194304 characters");
-        assertThat(avroFailure("'bytes'", huge)).contains("it ends too early");
+        assertThat(avroFailure("{'type':'record','name':'R','fields':[{'name':'b','type':'bytes'}]}", huge))
+                .contains("it ends too early");
         assertThat(avroFailure("{'type':'fixed','name':'F','size':2000000000}", huge))
                 .contains("it ends too early");
         assertThat(avroFailure("{'type':'record','name':'R','fields':[{'name':'r','type':['null','R']}]}", endless))
@@ -308,5 +312,149 @@ class RecordCodecsTest {
             }
         }
         assertThat(failures).isBetween(1000, 8500);
+    }
+
+    @Test
+    void avroBytesAtTheTopHaveNoLength() {
+        int bytes = schemas.add(Schemas.of(SchemaType.AVRO, "'bytes'"));
+
+        assertThat(schemas.encode(bytes, "'hello'")).isEqualTo(Schemas.withPrefix(bytes, "hello".getBytes(UTF_8)));
+        assertThat(roundTrip(bytes, "'hello'")).isEqualTo("'hello'");
+        assertThat(roundTrip(bytes, "''")).isEqualTo("''");
+    }
+
+    @Test
+    void anAvroStringThatIsNotUtf8IsNamed() {
+        int named = schemas.add(
+                Schemas.of(SchemaType.AVRO, "{'type':'record','name':'R','fields':[{'name':'city','type':'string'}]}"));
+
+        assertThat(schemas.decode(Schemas.withPrefix(named, new byte[] {2, (byte) 0xe4}))
+                        .toString())
+                .contains("the field 'city' has a string that is not UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "'$id':'https://example.org/shop/order.json',"})
+    void referencesWhoseNamesEndAlikeResolveToTheirOwnSchemas(String id) {
+        int number = schemas.add(Schemas.of(SchemaType.JSON, "{'type':'integer'}"));
+        int text = schemas.add(Schemas.of(SchemaType.JSON, "{'type':'string'}"));
+        int flag = schemas.add(Schemas.of(SchemaType.JSON, "{'type':'boolean'}"));
+        int order = schemas.add(Schemas.of(
+                        SchemaType.JSON,
+                        "{" + id
+                                + "'properties':{'old':{'$ref':'id.json'},'new':{'$ref':'v2/id.json'},'up':{'$ref':'../common/id.json'}}}")
+                .withReferences(List.of(
+                        new SchemaReference("id.json", String.valueOf(number), 1),
+                        new SchemaReference("v2/id.json", String.valueOf(text), 1),
+                        new SchemaReference("../common/id.json", String.valueOf(flag), 1))));
+
+        assertThat(roundTrip(order, "{'old':1,'new':'a','up':true}")).isEqualTo("{'old':1,'new':'a','up':true}");
+        assertThatThrownBy(() -> schemas.encode(order, "{'new':1}")).hasMessageContaining("'new' does not fit");
+        assertThatThrownBy(() -> schemas.encode(order, "{'up':1}")).hasMessageContaining("'up' does not fit");
+    }
+
+    @Test
+    void thePatternsOfASchemaHaveALimitTogetherInWhichEqualOnesCountOnce() {
+        String different = IntStream.range(0, 300)
+                .mapToObj(each -> "{'pattern':'" + each + ".{0,1000}".repeat(9) + "'}")
+                .collect(Collectors.joining(",", "{'allOf':[", "]}"));
+        String equal = IntStream.range(0, 1500)
+                .mapToObj(each -> "'p" + each + "':{'pattern':'^.{1,1000}$'}")
+                .collect(Collectors.joining(",", "{'properties':{", "}}"));
+        int imported = schemas.add(Schemas.of(SchemaType.JSON, different));
+
+        assertThatThrownBy(() -> Schemas.analyse(Schemas.alone(Schemas.of(SchemaType.JSON, different))))
+                .hasMessageContaining("more than 50000 characters together");
+        assertThatThrownBy(() -> schemas.encode(imported, "'a'"))
+                .hasMessageContaining("more than 50000 characters together");
+        assertThat(Schemas.analyse(Schemas.alone(Schemas.of(SchemaType.JSON, equal)))
+                        .incompatibilities())
+                .isEmpty();
+        assertThat(roundTrip(schemas.add(Schemas.of(SchemaType.JSON, equal)), "{'p7':'a'}"))
+                .isEqualTo("{'p7':'a'}");
+    }
+
+    private static final String EVENTS = "[{'type':'record','name':'Opened','fields':[{'name':'id','type':'int'}]},"
+            + "{'type':'record','name':'Closed','fields':[{'name':'id','type':'int'},{'name':'why','type':'string','default':''}]}]";
+
+    @Test
+    void avroKeepsAValueOrRefusesIt() {
+        int events = schemas.add(Schemas.of(SchemaType.AVRO, EVENTS));
+        int values = schemas.add(
+                Schemas.of(
+                        SchemaType.AVRO,
+                        "{'type':'record','name':'R','fields':[{'name':'any','type':['double','string']},"
+                                + "{'name':'ratio','type':'double','default':'NaN'},{'name':'id','type':['null',{'type':'string','logicalType':'uuid'}],'default':null}]}"));
+
+        assertThatThrownBy(() -> schemas.encode(events, "{'id':1}"))
+                .hasMessageContaining("fits both Opened and Closed");
+        assertThat(roundTrip(events, "{'id':1,'why':'x'}")).isEqualTo("{'Closed':{'id':1,'why':'x'}}");
+        assertThat(roundTrip(events, "{'Opened':{'id':1}}")).isEqualTo("{'Opened':{'id':1}}");
+        assertThat(roundTrip(values, "{'any':'NaN'}")).isEqualTo("{'any':{'string':'NaN'},'ratio':'NaN','id':null}");
+        assertThat(roundTrip(values, "{'any':-0.0,'ratio':1}")).startsWith("{'any':{'double':-0.0}");
+        assertThatThrownBy(() -> schemas.encode(values, "{'any':1,'id':'no-uuid'}"))
+                .hasMessageContaining("'id' has to be of the type uuid");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'name':5}                                                               | 'name' has to be a string
+            {'nick':true}                                                            | 'nick' has to be a string
+            {'ratio':-0.0}                                                           | 'ratio' is a negative zero
+            {'more':{'@type':'x/shop.R','at':'2026-02-30T00:00:00Z'}}                | 'more.at' is no time that exists
+            {'more':{'@type':'x/google.protobuf.Timestamp','value':'2026-02-30T00:00:00Z'}} | 'more' is no time that exists
+            """)
+    void protobufRefusesWhatItsParserWouldChange(String record, String fault) {
+        int id = schemas.add(
+                proto3(
+                        "import 'google/protobuf/any.proto'; import 'google/protobuf/timestamp.proto'; import 'google/protobuf/wrappers.proto';"
+                                + " message R { string name = 1; google.protobuf.StringValue nick = 2; double ratio = 3; google.protobuf.Any more = 4; google.protobuf.Timestamp at = 5; }"));
+
+        assertThatThrownBy(() -> schemas.encode(id, record)).hasMessageContaining(fault);
+    }
+
+    @Test
+    void aProtobufRecordWhoseJsonWouldLackAValueIsNotDecoded() {
+        int id = schemas.add(
+                Schemas.of(
+                        SchemaType.PROTOBUF,
+                        "syntax = 'proto2'; enum Size { S = 1; }"
+                                + " message R { optional Size size = 1; optional R next = 2; extensions 10 to 15; } extend R { optional int32 more = 10; }"));
+
+        assertThat(schemas.decode(withPrefix(id, new byte[] {0, 8, 7})).failure())
+                .contains("'size' has a value that its type does not have");
+        assertThat(schemas.decode(withPrefix(id, new byte[] {0, 80, 7})).failure())
+                .contains("number 10, which is an extension");
+        assertThat(schemas.decode(withPrefix(id, new byte[] {0, 18, 2, 24, 7})).failure())
+                .contains("'next' has a field with the number 3, which is not in the schema");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'$schema':'http://json-schema.org/schema#','const':1}                                   | 1          | 2
+            {'$id':'order.json','items':{'$ref':'#/definitions/a'},'definitions':{'a':{'const':1}}}  | [1]        | [2]
+            {'id':'order','minimum':1,'exclusiveMinimum':true}                                       | 2          | 1
+            {'pattern':'^[\\\\u0041-\\\\u0043]\\\\uD83D\\\\uDE00$'}                                        | 'B😀'      | 'D😀'
+            {'pattern':'^\\\\p{Letter}\\\\p{Script=Greek}$'}                                             | 'äπ'       | 'aa'
+            {'pattern':'^(ab){2,2048}$'}                                                             | 'abab'     | 'ab'
+            {'uniqueItems':true}                                                                     | [1,1.5]    | [1,1.0]
+            """)
+    void aJsonSchemaAsPeopleWriteItChecksRecords(String schema, String fitting, String unfit) {
+        int id = schemas.add(Schemas.of(SchemaType.JSON, schema));
+
+        assertThat(roundTrip(id, fitting)).isEqualTo(fitting);
+        assertThatThrownBy(() -> schemas.encode(id, unfit)).hasMessageContaining("does not fit");
+    }
+
+    @Test
+    void aCountAboveAThousandKeepsItsBounds() {
+        int id = schemas.add(Schemas.of(SchemaType.JSON, "{'pattern':'^[a-z]{1500,2048}$'}"));
+
+        assertThat(List.of(1500, 2048))
+                .allSatisfy(length -> assertThat(roundTrip(id, "'" + "a".repeat(length) + "'"))
+                        .hasSize(length + 2));
+        assertThat(List.of(1499, 2049))
+                .allSatisfy(length -> assertThatThrownBy(() -> schemas.encode(id, "'" + "a".repeat(length) + "'"))
+                        .hasMessageContaining("does not fit"));
     }
 }

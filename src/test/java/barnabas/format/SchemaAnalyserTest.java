@@ -222,4 +222,29 @@ class SchemaAnalyserTest {
         assertThat(compare(Compatibility.FULL, wide, wide)).isEmpty();
         assertThat(compare(Compatibility.FULL, events, events)).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'type':'bytes','logicalType':'decimal','precision':9,'scale':4}    | {'type':'bytes','logicalType':'decimal','precision':7,'scale':2} | false
+            {'type':'bytes','logicalType':'decimal','precision':6,'scale':2}    | {'type':'bytes','logicalType':'decimal','precision':7,'scale':2} | false
+            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2}    | {'type':'bytes','logicalType':'decimal','precision':7,'scale':2} | true
+            ['null',{'type':'long','logicalType':'timestamp-micros'}]           | {'type':'long','logicalType':'timestamp-millis'}                 | false
+            ['null',{'type':'long','logicalType':'time-micros'}]                | ['null',{'type':'int','logicalType':'time-millis'}]              | false
+            {'type':'map','values':{'type':'long','logicalType':'time-micros'}} | {'type':'map','values':{'type':'int','logicalType':'date'}}      | false
+            {'type':'long','logicalType':'timestamp-millis'}                    | 'long'                                                           | true
+            """)
+    void aLogicalTypeMayChangeOnlyIfValuesStay(String reader, String writer, boolean isCompatible) {
+        List<String> causes = Schemas.whyCannotRead(
+                Schemas.of(
+                        SchemaType.AVRO,
+                        "{'type':'record','name':'R','fields':[{'name':'now','aliases':['then'],'type':" + reader
+                                + "}]}"),
+                Schemas.of(
+                        SchemaType.AVRO,
+                        "{'type':'record','name':'R','fields':[{'name':'then','type':" + writer + "}]}"));
+
+        assertThat(causes)
+                .hasSize(isCompatible ? 0 : 1)
+                .allMatch(cause -> cause.contains("the field 'now' of R has the logical type"));
+    }
 }

@@ -15,6 +15,7 @@ import barnabas.transaction.EndRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -130,6 +131,14 @@ class MirroredReplicasTest extends ThreeReplicas {
                 .isEqualTo(CopyTarget.Result.COMMITTED);
     }
 
+    private void assertNoReplicaServesOffsetZero() {
+        assertThat(replicas.values())
+                .extracting(replica -> replica.fetchToSend(0, -1, 1 << 20, true, IsolationLevel.READ_COMMITTED)
+                        .batches()
+                        .size())
+                .containsOnly(0);
+    }
+
     /** The source has deleted all below offset 10, and has a committed transaction of the same producer from there on. */
     private CopyTarget.Result copyAfterPurge() {
         ByteBuffer next = Batches.transactional(PRODUCER, 0, 7, "committed");
@@ -155,7 +164,9 @@ class MirroredReplicasTest extends ThreeReplicas {
         ReplicaHost former = leader();
         former.kit.stop(actors.get(former));
         start(former);
+        assertNoReplicaServesOffsetZero();
         await().until(() -> copyAfterPurge() == CopyTarget.Result.COMMITTED);
+        assertNoReplicaServesOffsetZero();
         awaitHighWatermark(12);
         ReplicaHost follower = followers(leader()).getFirst();
         follower.kit.stop(actors.get(follower));

@@ -403,4 +403,34 @@ class RegistryTest {
             default -> new ListByPrefix("", Visibility.ALL, false, VersionKey.START);
         };
     }
+
+    @Test
+    void aSchemaWithItsReferencesWrittenOutIsTheSameVersion() {
+        register("address", ADDRESS);
+        Version person = register("person", PERSON, new SchemaReference("Address", "address", 1));
+        String writtenOut = PERSON.replace("\"Address\"", ADDRESS);
+
+        // The second lookup finds the text among those that the registry remembers.
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(registry.ask(new SchemaRequest.LookUp("person", schema(writtenOut), Visibility.LIVE)))
+                    .isInstanceOfSatisfying(
+                            SchemaResponse.FoundVersion.class,
+                            found -> assertThat(found.version()).isEqualTo(person));
+        }
+        assertThat(register("person", writtenOut)).isEqualTo(person);
+        assertRefused(
+                new SchemaRequest.LookUp("person", schema(writtenOut.replace("city", "town")), Visibility.LIVE),
+                SchemaError.UNKNOWN_SCHEMA);
+    }
+
+    @Test
+    void theVersionPropertyOfConfluentMakesNoOtherSchema() {
+        Schema marked =
+                new Schema(SchemaType.AVRO, ADDRESS, List.of(), "{\"properties\":{\"confluent:version\":\"1\"}}");
+        assertAnswered(new Register("address", marked, false, true));
+        Schema owned = new Schema(SchemaType.AVRO, ADDRESS, List.of(), "{\"properties\":{\"owner\":\"shop\"}}");
+
+        assertThat(register("address", ADDRESS).number()).isEqualTo(1);
+        assertRefused(new SchemaRequest.LookUp("address", owned, Visibility.LIVE), SchemaError.UNKNOWN_SCHEMA);
+    }
 }

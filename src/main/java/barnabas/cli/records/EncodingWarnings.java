@@ -18,11 +18,16 @@ final class EncodingWarnings {
         this.err = err;
     }
 
-    void check(byte[] line) {
+    /** For lines of which only the key is sent byte for byte. */
+    void checkStart(byte[] line) {
         if (first) {
             first = false;
             checkBeginning(line);
         }
+    }
+
+    void check(byte[] line) {
+        checkStart(line);
         if (!warned && line.length > 0 && line[line.length - 1] == '\r') {
             warned = true;
             err.println("barnabas: Lines end with a carriage return, as on Windows, and are sent with it. To"

@@ -59,6 +59,15 @@ final class LineEncoding {
             description = "The Protobuf message of the keys. Default: the first one of the schema")
     private @Nullable String keyMessage;
 
+    /** Whether the values are JSON, which may have white space around it and blank lines between. */
+    boolean readsJson() {
+        return schemas.isGiven();
+    }
+
+    boolean readsJsonKeys() {
+        return keySubject != null;
+    }
+
     /** Reads the schemas, so that a wrong subject fails before any line is sent. */
     Encoder encoder(ConnectionOptions connection, String topic, boolean hasKeys) throws InterruptedException {
         if (keySubject == null ? keyMessage != null : !hasKeys) {

@@ -117,17 +117,27 @@ public final class ProduceCommand extends KafkaCommand {
             var chosen = new ChosenPartition(streams);
             var lines = new Lines(terminal.in());
             var saved = new EncodingWarnings(terminal.err());
+            long number = 0;
             try {
                 for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                    saved.check(line);
+                    number++;
+                    if (!encoding.readsJson()) {
+                        saved.check(line);
+                    } else if (new String(line, StandardCharsets.UTF_8)
+                            .replace("\uFEFF", "")
+                            .isBlank()) {
+                        continue;
+                    } else if (separator != null && !encoding.readsJsonKeys()) {
+                        saved.checkStart(line);
+                    }
                     var keyed = encoder.apply(
                             separator == null ? KeyedLine.withoutKey(line) : KeyedLine.split(line, separator));
                     sender.send(keyed, chosen.of(keyed, sender.sent()));
                     progress.update(sender.written());
                 }
             } catch (LineEncoding.UnfitLineException unfit) {
-                throw CommandFailure.failed("Line " + (sender.sent() + 1) + " " + unfit.getMessage()
-                        + ". Only the lines before it were written.");
+                throw CommandFailure.failed(
+                        "Line " + number + " " + unfit.getMessage() + ". Only the lines before it were written.");
             } finally {
                 sender.finish(); // also if the input fails, because the earlier lines would have no known outcome
             }

@@ -41,8 +41,11 @@ final class ExportFile {
 
     static RegistryContent read(Path file) {
         try {
-            RegistryContent content = MAPPER.readValue(
-                    SavedText.of(UserFiles.bytes(file, BYTES_MAX)).text(), RegistryContent.class);
+            SavedText saved = SavedText.of(UserFiles.bytes(file, BYTES_MAX));
+            if (saved.fault() != null) {
+                throw CommandFailure.failed("Cannot read '" + file + "': " + saved.fault() + ".");
+            }
+            RegistryContent content = MAPPER.readValue(saved.text(), RegistryContent.class);
             if (content == null || content.format() != RegistryContent.FORMAT || !isComplete(content)) {
                 throw CommandFailure.failed(
                         "'" + file + "' is not a file of `barnabas schema export`, or is one of a newer version.");

@@ -6,6 +6,9 @@ import barnabas.input.UserFiles;
 import barnabas.schema.SchemaReference;
 import barnabas.schema.SchemaType;
 import barnabas.schema.VersionKey;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -77,9 +81,25 @@ final class SchemaFile {
             if (saved.fault() != null) {
                 throw CommandFailure.failed("Cannot read '" + file + "': " + saved.fault() + ".");
             }
+            if (isSavedRequest(saved.text())) {
+                throw CommandFailure.failed(
+                        "'" + file
+                                + "' is a request or a response of a registry, and no schema. Save the text of its field 'schema', for example with `jq -r .schema`.");
+            }
             return saved.text();
         } catch (IOException unreadable) {
             throw CommandFailure.failed("Cannot read the schema: " + unreadable.getMessage() + ".", unreadable);
+        }
+    }
+
+    /** As a JSON Schema, such a file would accept every record. */
+    private static boolean isSavedRequest(String text) {
+        try {
+            JsonNode json = new ObjectMapper().readTree(text);
+            return json.path("schema").isTextual()
+                    && Stream.of("$schema", "type", "properties").noneMatch(json::has);
+        } catch (JsonProcessingException noJson) {
+            return false;
         }
     }
 

@@ -35,6 +35,10 @@ public final class SchemasOption {
                     "The CA certificates for a registry with https, in PEM. Default: those of --client-config, else those that Java trusts")
     private @Nullable Path ca;
 
+    public boolean isGiven() {
+        return urls != null;
+    }
+
     /** Empty without {@code --schemas}. Throws a {@link CommandFailure} if the registry does not answer. */
     public Optional<SchemaSource> connect(ConnectionOptions connection) throws InterruptedException {
         if (urls == null) {

@@ -147,6 +147,11 @@ record RequestBody(JsonNode json) {
                         + "', only 'compatibility' and 'normalize'.");
             }
         }
+        if (json.hasNonNull("compatibilityLevel")
+                && !json.get("compatibilityLevel").equals(json.get("compatibility"))) {
+            throw SchemaError.INVALID_LEVEL.because(
+                    "A change names the level in the field 'compatibility'. Only responses have 'compatibilityLevel'.");
+        }
         return json.hasNonNull("compatibility")
                 ? choice("compatibility", Compatibility.values(), SchemaError.INVALID_LEVEL)
                 : null;

@@ -135,6 +135,7 @@ class SchemaCommandsTest {
                 .isEqualTo(highest + 1);
         assertAnImportNamesWhatIsTaken(highest + 1);
 
+        target.delete("/mode/a-person").ok();
         // The file is older than the source's last schema, whose id records may have.
         run(target, "import --force --finish --from " + export).succeeded();
         assertThat(target.register("newer-value", order(16)).ok().path("id").asInt())
@@ -204,5 +205,34 @@ class SchemaCommandsTest {
                 .contains("BARNABAS_SCHEMAS_PASSWORD")
                 .doesNotContain("pears");
         FreePorts.release(unused);
+    }
+
+    @Test
+    void aSavedRequestAnExportInLatin1AndTheNameOfAResponseAreRefused() throws IOException {
+        Path request = file("saved.json", "{\"schema\": \"\\\"string\\\"\"}");
+        assertThat(run(source, "register saved-value " + request).err())
+                .contains("is a request or a response of a registry");
+
+        source.register(
+                        "latin-value",
+                        "{\"type\": \"fixed\", \"name\": \"F\", \"size\": 1, \"doc\": \"Gr\u00fc\u00dfe\"}")
+                .ok();
+        Path export = folder.resolve("latin.json");
+        run(source, "export " + export).succeeded();
+        Files.writeString(export, Files.readString(export), StandardCharsets.ISO_8859_1);
+        assertThat(run(target, "import --from " + export).err()).contains("Cannot read", "UTF-8");
+
+        assertThat(source.put("/config/latin-value", "{\"compatibilityLevel\":\"FULL\"}")
+                        .errorCode())
+                .isEqualTo(42203);
+    }
+
+    @Test
+    void aPatternThatWeCannotMatchIsNamedWhenItsSchemaIsRegistered() throws IOException {
+        CommandRun registered =
+                run(source, "register ahead-value " + file("ahead.json", "{\"pattern\": \"^(?!admin)\"}"));
+
+        assertThat(registered.succeeded()).contains("is version 1 of ahead-value");
+        assertThat(registered.err()).contains("The pattern '^(?!admin)' cannot be used");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import barnabas.cli.CommandRun;
 import barnabas.client.consume.Fetcher;
 import barnabas.gateway.Features;
 import barnabas.it.BrokerProcess;
@@ -22,7 +23,6 @@ import barnabas.metadata.AccessUpdates;
 import barnabas.model.FeatureLevel;
 import barnabas.records.BatchFields;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,20 +86,33 @@ class RollingUpgradeIT {
     }
 
     private static void upgradeDowngradeAndKill(Version old) throws Exception {
+        try (MockSource source = new MockSource(Fetcher.TOPIC_IDS_SINCE)) {
+            source.put("copied", 1, 7, List.of(MockSource.batch(BatchFields.at(7, 0), "record")));
+            upgradeDowngradeAndKill(old, source);
+        }
+    }
+
+    private static void upgradeDowngradeAndKill(Version old, MockSource source) throws Exception {
         whileClientsWork(old, (brokers, clients) -> {
             int oldLevel = level(brokers.cluster().node(1));
+            if (oldLevel >= FeatureLevel.MIRRORS) {
+                TestMirror.create(brokers.cluster(), "old", source.bootstrap(), ".*");
+            }
             boolean levelRises = oldLevel < FeatureLevel.NEWEST;
             roll(brokers, Version.NEW, clients, levelRises);
             roll(brokers, old, clients, levelRises);
             assertThat(brokers.forwarded()).contains(new Forwarded(old, Version.NEW), new Forwarded(Version.NEW, old));
             replace(brokers, brokers.next(Version.NEW), Version.NEW, clients);
             assertThat(clients.askedAgain()).isEmpty();
+            if (oldLevel >= FeatureLevel.MIRRORS) {
+                assertEachBrokerDescribesTheMirror(brokers.cluster());
+            }
 
             killsInTheMiddleOfTheUpgrade(brokers, old, clients);
 
             List<String> afterKills = clients.askedAgain();
             if (levelRises) {
-                raisesTheLevel(brokers, old, oldLevel);
+                raisesTheLevel(brokers, old, oldLevel, source);
             }
             // In the end, the clients read from the store what the old version has written.
             brokers.cluster().tier(ClientsAtWork.TOPIC, Duration.ofSeconds(1));
@@ -118,7 +131,8 @@ class RollingUpgradeIT {
                 LiveFiles.properties(node.dataDir().resolve("meta")).getProperty("format.version"));
     }
 
-    private static void raisesTheLevel(MixedCluster brokers, Version old, int oldLevel) throws Exception {
+    private static void raisesTheLevel(MixedCluster brokers, Version old, int oldLevel, MockSource source)
+            throws Exception {
         Cluster cluster = brokers.cluster();
         if (oldLevel < AccessUpdates.LEVEL) {
             assertThatThrownBy(() -> AccessSettings.setQuota(cluster.admin()))
@@ -161,16 +175,23 @@ class RollingUpgradeIT {
         new RegistryHttp(cluster.broker(1).schemaRegistry())
                 .get("/schemas/ids/" + id)
                 .ok();
-        copiesATopic(cluster);
+        TestMirror mirror = oldLevel < FeatureLevel.MIRRORS
+                ? TestMirror.create(cluster, "old", source.bootstrap(), ".*")
+                : new TestMirror(cluster, "old");
+        mirror.awaitEnds("copied", List.of(8L));
+        assertThat(mirror.promote()).contains("The last known value is 0");
         theOldVersionRefusesTheData(brokers, last, old);
     }
 
-    private static void copiesATopic(Cluster cluster) throws IOException {
-        try (MockSource source = new MockSource(Fetcher.TOPIC_IDS_SINCE)) {
-            source.put("copied", 1, 7, List.of(MockSource.batch(BatchFields.at(7, 0), "record")));
-            TestMirror mirror = TestMirror.create(cluster, "old", source.bootstrap(), ".*");
-            mirror.awaitEnds("copied", List.of(8L));
-            mirror.promote();
+    /** Brokers of both versions answer, and ask each other. */
+    private static void assertEachBrokerDescribesTheMirror(Cluster cluster) {
+        for (Node node : cluster.nodes()) {
+            String describe = "mirror describe old --management "
+                    + cluster.broker(node.id()).management().getAuthority();
+            await().untilAsserted(() -> assertThat(CommandRun.of(describe).succeeded())
+                    .containsPattern("copied +0 +copying +8 +8 +0 ")
+                    .contains("Groups with offsets in these topics: 0.")
+                    .doesNotContain("did not answer"));
         }
     }
 

@@ -88,6 +88,18 @@ class ReadableRecordsTest {
     }
 
     @Test
+    void linesAsWindowsSavesThemAreWrittenWithoutAWarning() throws Exception {
+        createTopic("saved");
+
+        CommandRun written = run("\uFEFF{}\r\n\r\n{}\r\n\r\n", "produce saved" + schemas());
+
+        assertThat(written.exitCode()).as(written.err()).isZero();
+        assertThat(written.err()).isEmpty();
+        assertThat(run("", "consume saved --exit-at-end" + schemas()).succeeded())
+                .isEqualTo("{}\n{}\n");
+    }
+
+    @Test
     void aLineThatDoesNotFitStopsTheCommandAndIsNamedWithItsField() throws Exception {
         createTopic("unfit");
 
