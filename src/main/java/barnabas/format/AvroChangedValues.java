@@ -57,13 +57,14 @@ final class AvroChangedValues {
                     case LONG -> written.getType() == Schema.Type.INT;
                     case STRING -> written.getType() == Schema.Type.BYTES;
                     case BYTES -> written.getType() == Schema.Type.STRING;
-                    case RECORD, FIXED ->
-                        branch.getType() == written.getType()
-                                && (branch.getName().equals(written.getName())
-                                        || branch.getAliases().contains(written.getFullName()));
+                    case RECORD, FIXED -> branch.getType() == written.getType() && hasNameOf(branch, written);
                     default -> false;
                 })
                 .findFirst();
+    }
+
+    private static boolean hasNameOf(Schema read, Schema written) {
+        return read.getName().equals(written.getName()) || read.getAliases().contains(written.getFullName());
     }
 
     private void compareFields(Schema read, Schema written) {
@@ -87,8 +88,8 @@ final class AvroChangedValues {
             return;
         }
         boolean keepsValues =
-                now instanceof LogicalTypes.Decimal wider && before instanceof LogicalTypes.Decimal narrower
-                        ? wider.getScale() == narrower.getScale() && wider.getPrecision() >= narrower.getPrecision()
+                (now instanceof LogicalTypes.Decimal wider && before instanceof LogicalTypes.Decimal narrower)
+                        ? (wider.getScale() == narrower.getScale() && wider.getPrecision() >= narrower.getPrecision())
                         : now.getName().equals(before.getName());
         if (!keepsValues) {
             causes.add(place + " has the logical type " + nameOf(now) + ", and those records have " + nameOf(before)

@@ -1,5 +1,6 @@
 package barnabas.format;
 
+import barnabas.schema.Schema;
 import barnabas.schema.SchemaError;
 import barnabas.schema.SchemaLimits;
 import com.fasterxml.jackson.core.JsonFactory;
@@ -22,8 +23,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Reads JSON that a user has sent, within the limits of rule R17. */
 public final class JsonText {
@@ -144,6 +147,17 @@ public final class JsonText {
         String fault =
                 invalid.getOriginalMessage().replaceFirst("(?s) \\((start marker|for \\w+ starting|bound as).*", "");
         return fault + (at == null ? "." : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ").");
+    }
+
+    /** The properties in a schema's metadata. */
+    public static Map<String, String> propertiesOf(Schema schema) {
+        return schema.metadata() == null
+                ? Map.of()
+                : parse(schema.metadata())
+                        .path("properties")
+                        .propertyStream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, each -> each.getValue().asText()));
     }
 
     /** Without white space, and with the keys of all objects in their alphabetical order. */

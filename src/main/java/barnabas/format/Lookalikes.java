@@ -23,6 +23,9 @@ record Lookalikes(Schema sent, ParsedSchema parsed) {
             boolean hasFittingReferences = stored.references().equals(sent.references())
                     || (sent.type() == SchemaType.AVRO && sent.references().isEmpty());
             if (steps <= SchemaAnalyser.STEPS_MAX && hasFittingReferences && hasSameMetadata(stored)) {
+                if (stored.text().equals(sent.text()) && stored.references().equals(sent.references())) {
+                    return version.number(); // also if the release that has stored it has understood less of the text
+                }
                 try {
                     ParsedSchema other = ParsedSchema.of(version.schema());
                     steps += SchemaAnalyser.stepsToParse(version, other);

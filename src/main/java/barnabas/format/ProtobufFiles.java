@@ -70,6 +70,9 @@ final class ProtobufFiles {
     /** The other built-in files. */
     private static final Pattern RESOURCES = Pattern.compile("(google/type|confluent|confluent/type)/\\w+\\.proto");
 
+    private static final String META = "confluent/meta.proto";
+    private static final Pattern META_OPTION = Pattern.compile("\\(\\.?confluent\\.\\w{1,10}_meta\\)");
+
     /** No text of a schema has only these characters. */
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
 
@@ -107,9 +110,17 @@ final class ProtobufFiles {
     }
 
     private Linked link(String name, String text) {
-        FileDescriptor first = build(name, ProtobufText.parse(text), limits);
+        FileDescriptor first = build(name, withMetaIfUsed(name, text, ProtobufText.parse(text)), limits);
         ProtobufOptions options = new ProtobufOptions(first);
         return new Linked(build(new ProtobufLinker(options).complete(first)), options.firstFault());
+    }
+
+    /** Kafka Connect's converter uses Confluent's options without their import, which Confluent's registry accepts. */
+    private static FileDescriptorProto withMetaIfUsed(String name, String text, FileDescriptorProto file) {
+        boolean lacksImport = !name.equals(META)
+                && !file.getDependencyList().contains(META)
+                && META_OPTION.matcher(text).find();
+        return lacksImport ? file.toBuilder().addDependency(META).build() : file;
     }
 
     private static FileDescriptorProto decode(String base64) {

@@ -22,7 +22,8 @@ final class ProtobufTokens {
     private ProtobufTokens() {}
 
     /**
-     * Rewrites what Wire reads otherwise than {@code protoc}. Octal numbers become decimal. In a string, each character then
+     * Rewrites what Wire reads otherwise than {@code protoc}. Octal numbers become decimal, an exponent loses its plus, and a comment
+     * within a line becomes blank. In a string, each character then
      * stands for one byte, whether it was an escape or a part of a character in UTF-8.
      */
     static String forWire(String text) {
@@ -33,7 +34,9 @@ final class ProtobufTokens {
             if (isQuote(token.charAt(0))) {
                 rewritten.append(ESCAPE.matcher(new String(token.getBytes(UTF_8), ISO_8859_1))
                         .replaceAll(escape -> Matcher.quoteReplacement(inBytes(escape))));
-            } else {
+            } else if (token.startsWith("/*") && token.endsWith("*/")) {
+                token.chars().forEach(character -> rewritten.append(character == '\n' ? '\n' : ' '));
+            } else if (!token.equals("+") || !endsWithExponent(text, at)) {
                 rewritten.append(OCTAL.matcher(token).matches() ? new BigInteger(token, 8) : token);
             }
             at = end;
@@ -87,5 +90,11 @@ final class ProtobufTokens {
 
     static boolean isInWord(char character) {
         return Character.isLetterOrDigit(character) || "_.-".indexOf(character) >= 0;
+    }
+
+    private static boolean endsWithExponent(String text, int end) {
+        return end >= 2
+                && Character.toLowerCase(text.charAt(end - 1)) == 'e'
+                && "0123456789.".indexOf(text.charAt(end - 2)) >= 0;
     }
 }

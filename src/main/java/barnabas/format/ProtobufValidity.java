@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -28,9 +29,9 @@ final class ProtobufValidity {
 
     /** Throws a {@link SchemaRefusal} that names the declaration. */
     static void require(FileDescriptor file) {
-        file.getEnumTypes().forEach(ProtobufValidity::requireValid);
+        requireValid(file.getEnumTypes());
         for (Descriptor message : ProtobufFiles.messagesOf(file)) {
-            message.getEnumTypes().forEach(ProtobufValidity::requireValid);
+            requireValid(message.getEnumTypes());
             message.getFields().forEach(ProtobufValidity::requireValid);
         }
     }
@@ -56,6 +57,19 @@ final class ProtobufValidity {
                                 field.getMessageType().getFields().get(0).getJavaType()),
                 field,
                 "is a map whose keys are no integers, strings or booleans");
+    }
+
+    /** The names of values belong to the scope around their enum, as in C++. */
+    private static void requireValid(List<EnumDescriptor> ofOneScope) {
+        Set<String> names = new HashSet<>();
+        for (EnumDescriptor type : ofOneScope) {
+            requireValid(type);
+            type.getValues()
+                    .forEach(value -> refuseIf(
+                            !names.add(value.getName()),
+                            value,
+                            "has the name of a value of another enum in the same scope"));
+        }
     }
 
     private static void requireValid(EnumDescriptor type) {

@@ -82,10 +82,16 @@ public sealed interface MirrorChange {
 
     record ListNotCopied(String mirror, NotCopied notCopied) implements OfAccount {}
 
-    /** @param isAfterPromotion whether a planned promotion has found these afterwards. Nothing else changes a promoted topic's */
+    /**
+     * Adds what was seen of some partitions.
+     *
+     * @param isAfterPromotion whether a planned promotion has found these afterwards. Nothing else changes a promoted topic's */
     record NotePositions(String mirror, Uuid topicId, List<CopyPosition> positions, boolean isAfterPromotion)
             implements OfAccount {}
 
-    /** @param wanted all settings that the group is to have from its source (rule Y26) */
+    /**
+     * Lets a group follow its source.
+     *
+     * @param wanted all settings that the group is to have from its source (rule Y26) */
     record CopyGroupSettings(String mirror, String group, Map<String, String> wanted) implements OfAccount {}
 }

@@ -9,6 +9,6 @@ import org.apache.kafka.common.Uuid;
  * @param refusals by topic, why the mirror cannot copy it, such as a missing permission
  */
 public record SourceTopics(String clusterId, Map<String, Topic> topics, Map<String, String> refusals) {
-    /** @param replicas of its first partition */
+    /** A topic at the source, with the replicas of its first partition. */
     public record Topic(Uuid id, int partitions, int replicas, SourceSettings settings) {}
 }

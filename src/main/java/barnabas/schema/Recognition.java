@@ -56,7 +56,9 @@ final class Recognition {
                             && sent.references().isEmpty()
                             && !stored.references().isEmpty();
                     return stored.type() == sent.type()
-                            && (mayBeWrittenOut || (namesVersion(stored) && !namesVersion(sent)));
+                            && (mayBeWrittenOut
+                                    || stored.text().equals(sent.text())
+                                    || (namesVersion(stored) && !namesVersion(sent)));
                 })
                 .limit(LOOKALIKES_MAX);
     }

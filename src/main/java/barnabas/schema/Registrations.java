@@ -192,7 +192,9 @@ final class Registrations {
             return new Analyse(new Analysis(references.resolve(schema), Analysis.Form.AS_SENT, null));
         }
         StoredSchema stored = state.schema(request.id());
+        // An older release can have computed another digest for the same text, because it has left out unknown options.
         if (stored != null
+                && !stored.schema().digest().equals(analysed.schema().digest())
                 && !stored.digests().canonical().equals(analysed.digests().canonical())) {
             throw SchemaError.FORBIDDEN_BY_MODE.because("The id " + request.id() + " belongs to another schema.");
         }

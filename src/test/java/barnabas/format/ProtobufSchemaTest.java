@@ -283,4 +283,27 @@ class ProtobufSchemaTest {
                 .asString()
                 .contains("the field 'more'");
     }
+
+    @Test
+    void theSchemasOfKafkaConnectsConverterNeedNoImportOfItsOptions() throws IOException {
+        Analysis.Result result = register("syntax = 'proto3'; import 'confluent/type/variant.proto'; message Row {"
+                + " int32 small = 1 [(confluent.field_meta) = { params: [{key: 'connect.type', value: 'int16'}], rules: [{name: 'positive', expr: 'this > 0'}] }];"
+                + " confluent.type.Variant any = 2; }");
+
+        assertThat(descriptorOf(result).getDependencyList()).contains("confluent/meta.proto");
+        assertThat(register(result.schema().descriptor()).digests()).isEqualTo(result.digests());
+    }
+
+    @Test
+    void whatProtocAcceptsIsAcceptedAndWhatItRefusesIsNot() throws IOException {
+        Analysis.Result result = register(
+                "syntax = 'proto2'; message R { optional double a = 1 [default = 1e+6]; /* note */ optional int32 b = 2; }");
+
+        assertThat(descriptorOf(result).getMessageType(0).getFieldList()).hasSize(2);
+        assertThat(Double.parseDouble(
+                        descriptorOf(result).getMessageType(0).getField(0).getDefaultValue()))
+                .isEqualTo(1e6);
+        assertThatThrownBy(() -> register("syntax = 'proto3'; enum A { NONE = 0; } enum B { NONE = 0; }"))
+                .hasMessageContaining("another enum in the same scope");
+    }
 }

@@ -46,7 +46,7 @@ public final class MirrorBrokers {
         return reports(mirror, false);
     }
 
-    /** @param checksRetention see {@link MirrorResponder.Describe} */
+    /** The same, and before a forced promotion with the check of {@link MirrorResponder.Describe}. */
     public CompletionStage<MirrorReports> reports(String mirror, boolean checksRetention) {
         return service.<MirrorResponder.Report>askAll(
                         cluster.registered(), replyTo -> new MirrorResponder.Describe(mirror, replyTo, checksRetention))

@@ -3,6 +3,7 @@ package barnabas.management.schemas;
 import akka.NotUsed;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.scaladsl.model.IllegalUriException;
+import akka.japi.Pair;
 import akka.stream.javadsl.Source;
 import barnabas.schema.Schema;
 import barnabas.schema.SchemaError;
@@ -10,11 +11,14 @@ import barnabas.schema.SchemaLimits;
 import barnabas.schema.SubjectSettings;
 import barnabas.schema.VersionKey;
 import barnabas.schema.Visibility;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A request that has matched a route. Each accessor throws a {@link barnabas.schema.SchemaRefusal} for a wrong value.
@@ -111,9 +115,28 @@ record Call(HttpRequest request, Map<String, String> arguments, RequestBody body
                 .orElse(byDefault);
     }
 
+    /** The parameters {@code key} and {@code value}, which can be repeated. */
+    Map<String, String> keysWithValues() {
+        List<String> keys = parameters("key");
+        List<String> values = parameters("value");
+        if (keys.size() != values.size()) {
+            throw SchemaError.BAD_REQUEST.because("Each parameter 'key' needs a parameter 'value'.");
+        }
+        return IntStream.range(0, keys.size())
+                .boxed()
+                .collect(Collectors.toMap(keys::get, values::get, (first, last) -> last));
+    }
+
     private Optional<String> parameter(String name) {
+        return parameters(name).stream().findFirst();
+    }
+
+    private List<String> parameters(String name) {
         try {
-            return request.getUri().query().get(name);
+            return request.getUri().query().toList().stream()
+                    .filter(each -> each.first().equals(name))
+                    .map(Pair::second)
+                    .toList();
         } catch (IllegalUriException malformed) {
             throw SchemaError.BAD_REQUEST.because(
                     "The parameters cannot be read: " + malformed.info().summary());

@@ -7,6 +7,9 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import barnabas.broker.schema.RegistryApi;
 import barnabas.broker.schema.SchemaCache;
+import barnabas.format.JsonText;
+import barnabas.schema.SchemaError;
+import barnabas.schema.SchemaRequest;
 import barnabas.schema.SchemaRequest.GetSchema;
 import barnabas.schema.SchemaRequest.ListByPrefix;
 import barnabas.schema.SchemaRequest.ListOfSchema;
@@ -16,10 +19,12 @@ import barnabas.schema.SchemaType;
 import barnabas.schema.Version;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.acl.AclOperation;
 
-/** The routes below {@code /schemas}. Consumers read by id, so the {@link SchemaCache} answers that. */
+/** The routes below {@code /schemas}, and the search by metadata. Consumers read by id, so the {@link SchemaCache} answers that. */
 record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> system) {
     /** How many schemas of a list are read at the same time. */
     private static final int READS_AHEAD = 4;
@@ -43,6 +48,7 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
                                         RegistryJson.array(call.slice(versions).map(RegistryJson::subjectAndNumber)))),
                 Route.of("GET /schemas/guids/{guid}", this::byGuid),
                 Route.of("GET /schemas", this::all),
+                Route.of("GET /subjects/{subject}/metadata", this::latestWithMetadata),
                 Route.constant("GET /schemas/types", SchemaType.values()));
     }
 
@@ -85,6 +91,26 @@ record SchemaRoutes(RegistryApi registry, SchemaCache cache, ActorSystem<?> syst
         return permitted(call, call.id())
                 .thenCompose(entry -> new VersionLists(registry)
                         .readVisible(call, after -> new ListOfSchema(call.id(), call.visibility(), after)));
+    }
+
+    /** Serializers with {@code use.latest.with.metadata} ask for the newest version that has some properties. */
+    private CompletionStage<HttpResponse> latestWithMetadata(Call call) {
+        call.acls().require(AclOperation.DESCRIBE, call.subject());
+        Map<String, String> wanted = call.keysWithValues();
+        return new VersionLists(registry)
+                .read(after -> new SchemaRequest.ListOfSubject(call.subject(), call.visibility(), after))
+                .thenCompose(versions -> versions.mapAsync(
+                                READS_AHEAD,
+                                version ->
+                                        cache.get(version.id()).thenApply(entry -> Map.entry(version, entry.schema())))
+                        .filter(each -> JsonText.propertiesOf(each.getValue())
+                                .entrySet()
+                                .containsAll(wanted.entrySet()))
+                        .runWith(Sink.lastOption(), system))
+                .thenApply(newest -> newest.map(
+                                found -> RegistryJson.ok(RegistryJson.version(call, found.getKey(), found.getValue())))
+                        .orElseThrow(() -> SchemaError.UNKNOWN_SCHEMA.because(
+                                "The subject '" + call.subject() + "' has no version with these properties.")));
     }
 
     private CompletionStage<HttpResponse> all(Call call) {

@@ -352,4 +352,30 @@ class RegistryRoutesTest {
         }
         assertThat(answers).containsKeys(200, 400, 409, 42201);
     }
+
+    @Test
+    void theNewestVersionWithSomePropertiesIsFound() {
+        for (String release : List.of("1", "2", "3")) {
+            Map<String, String> properties = Map.of("major", release.equals("3") ? "2" : "1", "release", release);
+            http.post(
+                            "/subjects/marked-value/versions",
+                            body("\"int\"", Map.of("metadata", Map.of("properties", properties))))
+                    .ok();
+        }
+
+        assertThat(http.get("/subjects/marked-value/metadata?key=major&value=1")
+                        .ok()
+                        .path("version")
+                        .asInt())
+                .isEqualTo(2);
+        assertThat(http.get("/subjects/marked-value/metadata?key=major&key=release&value=1&value=1")
+                        .ok()
+                        .path("version")
+                        .asInt())
+                .isEqualTo(1);
+        assertThat(http.get("/subjects/marked-value/metadata?key=major&value=3").errorCode())
+                .isEqualTo(40403);
+        assertThat(http.get("/subjects/marked-value/metadata?key=major").status())
+                .isEqualTo(400);
+    }
 }

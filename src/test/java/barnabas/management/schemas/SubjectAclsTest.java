@@ -175,6 +175,7 @@ class SubjectAclsTest {
                         "/subjects/salaries-value/versions/1",
                         "/subjects/salaries-value/versions/1/schema",
                         "/subjects/salaries-value/versions/1/referencedby",
+                        "/subjects/salaries-value/metadata",
                         "/config/salaries-value",
                         "/mode/salaries-value")
                 .forEach(path -> assertForbidden(owner.get(path), "DESCRIBE"));
