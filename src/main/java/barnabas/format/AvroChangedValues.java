@@ -87,19 +87,16 @@ final class AvroChangedValues {
         if (now == null || before == null) {
             return;
         }
-        boolean keepsValues =
-                (now instanceof LogicalTypes.Decimal wider && before instanceof LogicalTypes.Decimal narrower)
-                        ? (wider.getScale() == narrower.getScale() && wider.getPrecision() >= narrower.getPrecision())
-                        : now.getName().equals(before.getName());
-        if (!keepsValues) {
+        if (!nameOf(now).equals(nameOf(before))) {
             causes.add(place + " has the logical type " + nameOf(now) + ", and those records have " + nameOf(before)
                     + ", so their values would change");
         }
     }
 
+    /** The precision is left out, because no value depends on it. */
     private static String nameOf(LogicalType type) {
         return type instanceof LogicalTypes.Decimal decimal
-                ? "decimal(" + decimal.getPrecision() + ", " + decimal.getScale() + ")"
+                ? "decimal with the scale " + decimal.getScale()
                 : type.getName();
     }
 }

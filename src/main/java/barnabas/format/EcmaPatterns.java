@@ -61,9 +61,16 @@ final class EcmaPatterns {
         StringBuilder result = new StringBuilder();
         Deque<Integer> groups = new ArrayDeque<>();
         int lastBegins = 0;
+        boolean isRewritten = false;
         while (tokens.find()) {
             String token = tokens.group();
-            if (tokens.group(1) != null && Integer.parseInt(tokens.group(1)) > COUNT_MAX) {
+            // A lazy count matches the same texts, but behind the new group its mark would make that group optional.
+            boolean isLazyMark = isRewritten && token.equals("?");
+            isRewritten = tokens.group(1) != null && Integer.parseInt(tokens.group(1)) > COUNT_MAX;
+            if (isLazyMark) {
+                continue;
+            }
+            if (isRewritten) {
                 String repeated = result.substring(lastBegins);
                 result.replace(lastBegins, result.length(), "(?:" + inParts(repeated, token) + ")");
                 continue;

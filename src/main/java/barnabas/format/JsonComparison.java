@@ -2,6 +2,7 @@ package barnabas.format;
 
 import barnabas.schema.SchemaError;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,10 +31,10 @@ final class JsonComparison {
      *
      * @param schemas they fit all of these, whose combinations are left to the other components
      * @param choices they fit at least one schema of each of these arrays
-     * @param chosenAmong how many branches the choice had that has led to them; 0 if there was none
+     * @param oneOf the branches of the last such keyword on the way to them, or a missing node
      */
-    private record Written(List<JsonNode> schemas, List<JsonNode> choices, int chosenAmong) {
-        static final Written ALL = new Written(List.of(), List.of(), 0);
+    private record Written(List<JsonNode> schemas, List<JsonNode> choices, JsonNode oneOf) {
+        static final Written ALL = new Written(List.of(), List.of(), MissingNode.getInstance());
     }
 
     private record Assumed(Map<JsonNode, Optional<String>> verdicts, JsonNode writer) {}
@@ -49,6 +50,7 @@ final class JsonComparison {
 
     private final JsonComparison outermost;
     private @Nullable JsonComparison reversed;
+    private @Nullable JsonComparison ofWriters;
 
     private int steps;
     private int depth;
@@ -59,11 +61,10 @@ final class JsonComparison {
         this.outermost = this;
     }
 
-    private JsonComparison(JsonComparison opposite) {
-        this.readers = opposite.writers;
-        this.writers = opposite.readers;
-        this.outermost = opposite;
-        this.reversed = opposite;
+    private JsonComparison(JsonDocuments readers, JsonDocuments writers, JsonComparison outermost) {
+        this.readers = readers;
+        this.writers = writers;
+        this.outermost = outermost;
     }
 
     Optional<String> firstCause() {
@@ -73,7 +74,8 @@ final class JsonComparison {
     /** The comparison in which reader and writer have changed places. */
     JsonComparison reversed() {
         if (reversed == null) {
-            reversed = new JsonComparison(this);
+            reversed = new JsonComparison(writers, readers, outermost);
+            reversed.reversed = this;
         }
         return reversed;
     }
@@ -117,6 +119,7 @@ final class JsonComparison {
     private Written and(Written written, JsonNode further) {
         List<JsonNode> schemas = new ArrayList<>(written.schemas());
         List<JsonNode> choices = new ArrayList<>(written.choices());
+        JsonNode oneOf = written.oneOf();
         Deque<JsonNode> open = new ArrayDeque<>(List.of(further));
         while (!open.isEmpty()) {
             step(1);
@@ -128,10 +131,11 @@ final class JsonComparison {
                 continue;
             }
             schemas.add(schema);
+            oneOf = schema.has("oneOf") ? schema.get("oneOf") : oneOf;
             schema.path("allOf").forEach(open::add);
             Stream.of("anyOf", "oneOf").filter(schema::has).map(schema::get).forEach(choices::add);
         }
-        return new Written(schemas, choices, written.chosenAmong());
+        return new Written(schemas, choices, oneOf);
     }
 
     private Optional<String> whyNot(JsonNode reader, Written written, String path) {
@@ -148,7 +152,7 @@ final class JsonComparison {
         Written rest = new Written(
                 written.schemas(),
                 written.choices().subList(1, written.choices().size()),
-                written.choices().getFirst().size());
+                written.oneOf());
         return first(written.choices().get(0), branch -> whyNot(reader, and(rest, branch), path));
     }
 
@@ -177,28 +181,39 @@ final class JsonComparison {
                     .or(() -> first(reader.path("allOf"), whyNotPart))
                     .or(() -> whyNoBranch(reader.path("anyOf"), whyNotPart, type, path))
                     .or(() -> whyNoBranch(reader.path("oneOf"), whyNotPart, type, path))
-                    .or(() -> whySeveralBranches(reader.path("oneOf"), written, whyNotPart, path));
+                    .or(() -> whySeveralBranches(reader.path("oneOf"), written, type, path));
         }
         outermost.depth--;
         return cause;
     }
 
     /**
-     * A {@code oneOf} that has gained a branch refuses the documents that now fit two. This finds only two branches that accept
-     * all of them. Without a new branch, the writer has refused such documents too.
+     * A {@code oneOf} refuses the documents that fit two branches. This finds only two branches that accept all of them. That is
+     * no difference if two branches of the writer do too, because then it has no such documents.
      */
-    private static Optional<String> whySeveralBranches(
-            JsonNode branches, Written written, Function<JsonNode, Optional<String>> whyNotBranch, String path) {
-        return branches.size() > written.chosenAmong()
-                        && branches.valueStream()
-                                        .filter(branch ->
-                                                whyNotBranch.apply(branch).isEmpty())
-                                        .limit(2)
-                                        .count()
-                                > 1
+    private Optional<String> whySeveralBranches(JsonNode branches, Written written, String type, String path) {
+        return hasTwoThatAccept(branches, written, type)
+                        && !ofWriters().hasTwoThatAccept(written.oneOf(), written, type)
                 ? Optional.of(JsonConstraints.describe(path)
                         + " has two branches of 'oneOf' that both accept those records, so it refuses them")
                 : Optional.empty();
+    }
+
+    private boolean hasTwoThatAccept(JsonNode branches, Written written, String type) {
+        return branches.valueStream()
+                        .filter(branch ->
+                                whyNotOfType(branch, written, type, "").isEmpty())
+                        .limit(2)
+                        .count()
+                > 1;
+    }
+
+    /** The comparison of the writer's schemas with each other. */
+    private JsonComparison ofWriters() {
+        if (ofWriters == null) {
+            ofWriters = readers.equals(writers) ? this : new JsonComparison(writers, writers, outermost);
+        }
+        return ofWriters;
     }
 
     private static Optional<String> whyNoBranch(

@@ -38,6 +38,9 @@ final class JsonDocuments {
     /** For each schema with a {@code $ref}, the address against which that is resolved. */
     private final IdentityHashMap<JsonNode, String> bases = new IdentityHashMap<>();
 
+    /** For the same schemas, the drafts of their documents. */
+    private final IdentityHashMap<JsonNode, JsonDraft> drafts = new IdentityHashMap<>();
+
     private final Set<String> patterns = new HashSet<>();
 
     private int schemaCount;
@@ -60,11 +63,11 @@ final class JsonDocuments {
                 .toList());
         JsonDocuments documents = new JsonDocuments(change.apply(JsonText.parse(text)), dependencies);
         documents.byAddress.put("", documents.root);
-        documents.index(documents.root, "", true);
+        documents.index(documents.root, "", documents.draft, true);
         for (Analysis.Dependency dependency : dependencies) {
             JsonNode document = change.apply(JsonText.parse(dependency.schema().text()));
             documents.byAddress.putIfAbsent(dependency.name(), document);
-            documents.index(document, dependency.name(), false);
+            documents.index(document, dependency.name(), JsonDraft.of(document), false);
         }
         return documents;
     }
@@ -78,7 +81,7 @@ final class JsonDocuments {
         return of(text, dependencies);
     }
 
-    private void index(JsonNode schema, String outerBase, boolean isOwn) {
+    private void index(JsonNode schema, String outerBase, JsonDraft ofDocument, boolean isOwn) {
         if (++schemaCount > SCHEMAS_MAX) {
             throw SchemaError.TOO_LARGE.because("The schema has more than " + SCHEMAS_MAX + " subschemas.");
         }
@@ -94,6 +97,7 @@ final class JsonDocuments {
         }
         if (schema.has("$ref")) {
             bases.put(schema, base);
+            drafts.put(schema, ofDocument);
         }
         if (isOwn) {
             ownSchemas.add(schema);
@@ -103,7 +107,7 @@ final class JsonDocuments {
         }
         schema.path("patternProperties").fieldNames().forEachRemaining(patterns::add);
         for (JsonNode inner : JsonKeywords.subschemas(schema)) {
-            index(inner, base, isOwn);
+            index(inner, base, ofDocument, isOwn);
         }
     }
 
@@ -160,7 +164,7 @@ final class JsonDocuments {
 
     /** Up to draft 7, the keywords beside a {@code $ref} do not count. */
     boolean isOnlyReference(JsonNode schema) {
-        return schema.has("$ref") && draft.ignoresKeywordsBesideReference();
+        return schema.has("$ref") && drafts.getOrDefault(schema, draft).ignoresKeywordsBesideReference();
     }
 
     /**

@@ -1,6 +1,7 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -70,8 +71,7 @@ enum JsonDraft {
     /** A copy of a document that names its draft exactly, has an absolute id, and no forms of draft 4 in a later one. */
     static JsonNode forValidator(JsonNode document) {
         JsonDraft draft = of(document);
-        JsonNode copy =
-                JsonKeywords.changedCopy(document, draft == DRAFT_4 ? schema -> {} : JsonDraft::translateDraft4);
+        JsonNode copy = JsonKeywords.changedCopy(document, draft == DRAFT_4 ? schema -> {} : JsonDraft::prepare);
         if (copy instanceof ObjectNode root) {
             root.put("$schema", draft.address);
             String id = draft == DRAFT_4 ? "id" : "$id";
@@ -82,7 +82,10 @@ enum JsonDraft {
         return copy;
     }
 
-    private static void translateDraft4(ObjectNode schema) {
+    private static void prepare(ObjectNode schema) {
+        Stream.of("const", "enum")
+                .filter(schema::has)
+                .forEach(keyword -> schema.set(keyword, withPlainIntegers(schema.get(keyword))));
         JsonNode id = schema.remove("id");
         if (id != null && id.isTextual()) {
             schema.putIfAbsent("$id", id);
@@ -92,5 +95,30 @@ enum JsonDraft {
                 schema.set(exclusive, schema.remove(bound));
             }
         });
+    }
+
+    /** The library takes 1 and 1.0 for different items. */
+    static JsonNode withPlainIntegers(JsonNode json) {
+        if (json.isFloatingPointNumber() && json.canConvertToExactIntegral()) {
+            // These are the nodes that Jackson's parser makes.
+            JsonNodeFactory nodes = JsonNodeFactory.instance;
+            if (json.canConvertToInt()) {
+                return nodes.numberNode(json.intValue());
+            }
+            return json.canConvertToLong()
+                    ? nodes.numberNode(json.longValue())
+                    : nodes.numberNode(json.bigIntegerValue());
+        }
+        if (json.isArray()) {
+            return JsonNodeFactory.instance
+                    .arrayNode()
+                    .addAll(json.valueStream().map(JsonDraft::withPlainIntegers).toList());
+        }
+        if (json.isObject()) {
+            ObjectNode copy = JsonNodeFactory.instance.objectNode();
+            json.forEachEntry((name, value) -> copy.set(name, withPlainIntegers(value)));
+            return copy;
+        }
+        return json;
     }
 }

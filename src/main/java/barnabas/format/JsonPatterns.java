@@ -23,6 +23,9 @@ final class JsonPatterns {
     /** For all different patterns of a schema. Compiled, they take about 10 MB. */
     private static final int TOTAL_SIZE_MAX = 50_000;
 
+    /** RE2 keeps the ranges of a Unicode property for each place that names it. */
+    private static final int SIZE_OF_PROPERTY = 25;
+
     private static final int CHARS_MAX = 2000;
 
     /** A count, an escape, a class of characters, or any other character. */
@@ -36,7 +39,7 @@ final class JsonPatterns {
     /** Adds a pattern to those of the schema, without compiling it. One that is too large by itself is never compiled. */
     void count(String pattern) {
         if (counted.add(pattern) && size(pattern) <= SIZE_MAX) {
-            totalSize += (int) size(pattern);
+            totalSize += (int) size(pattern) + SIZE_OF_PROPERTY * (pattern.split("\\\\[pP]", -1).length - 1);
         }
         if (totalSize > TOTAL_SIZE_MAX) {
             throw SchemaError.TOO_LARGE.because(
@@ -70,7 +73,7 @@ final class JsonPatterns {
         for (Matcher token = TOKEN.matcher(EcmaPatterns.withEscapesOfRe2(pattern));
                 size <= SIZE_MAX && token.find(); ) {
             if (token.group(1) != null) {
-                long repeated = ofLast * Math.max(1, Integer.parseInt(token.group(1)));
+                long repeated = Math.max(1, ofLast) * Math.max(1, Integer.parseInt(token.group(1)));
                 size += repeated - ofLast;
                 ofLast = repeated;
             } else if (token.group().equals(")") && !beforeGroups.isEmpty()) {

@@ -34,6 +34,15 @@ final class JsonToAvro {
         }
     }
 
+    /** Is not caught either, because an outer union would then guess its own branch. */
+    private static final class Ambiguous extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Ambiguous(UnfitRecordException fault) {
+            super(fault.getMessage());
+        }
+    }
+
     /** Lets a branch that does not fit take its bytes back. */
     private static final class Output extends ByteArrayOutputStream {
         void truncate(int size) {
@@ -191,8 +200,8 @@ final class JsonToAvro {
             }
         }
         if (fitting.size() > 1) {
-            throw place.fault("fits both " + String.join(" and ", fitting) + ", so it has to name one, as in {\""
-                    + fitting.getFirst() + "\": ...}");
+            throw new Ambiguous(place.fault("fits both " + String.join(" and ", fitting)
+                    + ", so it has to name one, as in {\"" + fitting.getFirst() + "\": ...}"));
         }
         if (!fitting.isEmpty()) {
             return;

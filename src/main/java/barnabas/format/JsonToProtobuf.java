@@ -42,7 +42,12 @@ record JsonToProtobuf(TypeRegistry types) {
             Descriptor held = Objects.requireNonNull(
                     ProtobufFiles.heldByAny(any.get("@type").asText(), types));
             boolean hasOwnJson = held.getFile().getPackage().equals("google.protobuf");
-            refuseGuesses(hasOwnJson ? any.path("value") : any.deepCopy().without("@type"), held, path);
+            refuseGuesses(
+                    hasOwnJson
+                            ? any.path("value")
+                            : any.objectNode().<ObjectNode>setAll(any).without("@type"),
+                    held,
+                    path);
         }
         if (type.getFile().getName().equals("google/protobuf/wrappers.proto")) {
             refuseConversion(json, type.findFieldByNumber(1), path);

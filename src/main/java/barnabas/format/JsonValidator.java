@@ -1,8 +1,6 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.ExecutionConfig;
 import com.networknt.schema.ExecutionContext;
@@ -78,31 +76,11 @@ final class JsonValidator {
 
     void requireFit(JsonNode record) {
         ExecutionContext context = new Counting(schema.createExecutionContext().getExecutionConfig());
-        schema.validate(context, draft.comparesNumbersByValue() ? withPlainIntegers(record) : record);
+        schema.validate(context, draft.comparesNumbersByValue() ? JsonDraft.withPlainIntegers(record) : record);
         context.getErrors().stream().findFirst().ifPresent(error -> {
             String path = error.getInstanceLocation().toString().replaceFirst("^\\$\\.?", "");
             throw UnfitRecordException.at(path, "does not fit: " + error.getMessage());
         });
-    }
-
-    /** The library takes 1 and 1.0 for different items. */
-    private static JsonNode withPlainIntegers(JsonNode json) {
-        if (json.isFloatingPointNumber() && json.canConvertToExactIntegral()) {
-            return JsonText.parse(json.bigIntegerValue().toString());
-        }
-        if (json.isArray()) {
-            return JsonNodeFactory.instance
-                    .arrayNode()
-                    .addAll(json.valueStream()
-                            .map(JsonValidator::withPlainIntegers)
-                            .toList());
-        }
-        if (json.isObject()) {
-            ObjectNode copy = JsonNodeFactory.instance.objectNode();
-            json.forEachEntry((name, value) -> copy.set(name, withPlainIntegers(value)));
-            return copy;
-        }
-        return json;
     }
 
     private static final class Counting extends ExecutionContext {

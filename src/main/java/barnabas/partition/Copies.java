@@ -72,11 +72,14 @@ final class Copies {
     /**
      * Rule Y11: the source has deleted all that we have. Open transactions are forgotten only AFTER a majority has stored a log
      * start above their records, so that no later leader serves those as committed. Another replica can still have a transaction
-     * that this one has dropped with its records (rule X24), so a purge is written in any case.
+     * that this one has dropped with its records (rule X24), so a purge is written in any case. The records of such a
+     * transaction lie below this leader's start.
      */
     private void purge(CopyTarget.Copy copy, CompletableFuture<Result> reply) {
-        if (outputs.status().recordedLogStart() >= copy.expectedEnd()
-                || appender.producers().snapshot().inTransaction().isEmpty()) {
+        boolean hasTransactions =
+                !appender.producers().snapshot().inTransaction().isEmpty();
+        if (outputs.status().recordedLogStart()
+                >= (hasTransactions ? copy.expectedEnd() : node.starts().logStart())) {
             Fillers.markAsPurge(copy.batches().getFirst());
             accept(copy, reply);
         } else {

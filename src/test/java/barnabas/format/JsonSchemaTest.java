@@ -246,6 +246,7 @@ class JsonSchemaTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {'oneOf':[{'type':'integer'},{'type':'null'},{'type':'number'}]}          | {'oneOf':[{'type':'integer'},{'type':'null'}]}
+            {'oneOf':[{'type':'string'},{}]}                                          | {'oneOf':[{'type':'string'},{'type':'integer'}]}
             {'maxLength':3}                                                           | {'$ref':'#/definitions/a','maxLength':3,'definitions':{'a':{}}}
             {'items':[{'type':'null'}]}                                               | {'prefixItems':[{'type':'null'}]}
             {DRAFT_2020,'dependentRequired':{'a':['b']}}                              | {'dependentRequired':{'a':['b']}}
@@ -263,5 +264,24 @@ class JsonSchemaTest {
         String text = "{'$ref':'#/$defs/d0','$defs':{" + doubling + ",'d40':{}}}";
 
         assertThat(whyCannotRead(text, otherwiseEqual(text))).isEmpty();
+    }
+
+    @Test
+    void branchesWithoutATypeCanGetAFurtherOne() {
+        assertThat(whyCannotRead(
+                        events(3).replace("'type':'object',", ""), events(2).replace("'type':'object',", "")))
+                .isEmpty();
+    }
+
+    @Test
+    void aReferencedDocumentHasItsOwnDraft() {
+        Function<Integer, Analysis.Resolved> withLength = length -> new Analysis.Resolved(
+                schema("{'$ref':'name.json'}"),
+                List.of(new Analysis.Dependency(
+                        "name.json",
+                        schema("{DRAFT_2020,'$ref':'#/$defs/s','$defs':{'s':{}},'maxLength':" + length + "}"))));
+
+        assertThat(analyse(withLength.apply(3), withLength.apply(10)).incompatibilities())
+                .hasSize(1);
     }
 }

@@ -388,6 +388,12 @@ class RecordCodecsTest {
 
         assertThatThrownBy(() -> schemas.encode(events, "{'id':1}"))
                 .hasMessageContaining("fits both Opened and Closed");
+        int nested = schemas.add(
+                Schemas.of(
+                        SchemaType.AVRO,
+                        "[{'type':'record','name':'A','fields':[{'name':'x','type':" + EVENTS + "}]},"
+                                + "{'type':'record','name':'B','fields':[{'name':'x','type':{'type':'map','values':'int'}}]}]"));
+        assertThatThrownBy(() -> schemas.encode(nested, "{'x':{'id':1}}")).hasMessageContaining("'x' fits both");
         assertThat(roundTrip(events, "{'id':1,'why':'x'}")).isEqualTo("{'Closed':{'id':1,'why':'x'}}");
         assertThat(roundTrip(events, "{'Opened':{'id':1}}")).isEqualTo("{'Opened':{'id':1}}");
         assertThat(roundTrip(values, "{'any':'NaN'}")).isEqualTo("{'any':{'string':'NaN'},'ratio':'NaN','id':null}");
@@ -438,6 +444,9 @@ class RecordCodecsTest {
             {'pattern':'^\\\\p{Letter}\\\\p{Script=Greek}$'}                                             | 'äπ'       | 'aa'
             {'pattern':'^(ab){2,2048}$'}                                                             | 'abab'     | 'ab'
             {'uniqueItems':true}                                                                     | [1,1.5]    | [1,1.0]
+            {'const':{'a':1.0}}                                                                      | {'a':1.0}  | {'a':2}
+            {'type':'integer'}                                                                       | 1E+1000    | 1.5
+            {'pattern':'^a{1,2000}?$'}                                                               | 'a'        | ''
             """)
     void aJsonSchemaAsPeopleWriteItChecksRecords(String schema, String fitting, String unfit) {
         int id = schemas.add(Schemas.of(SchemaType.JSON, schema));
@@ -456,5 +465,19 @@ class RecordCodecsTest {
         assertThat(List.of(1499, 2049))
                 .allSatisfy(length -> assertThatThrownBy(() -> schemas.encode(id, "'" + "a".repeat(length) + "'"))
                         .hasMessageContaining("does not fit"));
+    }
+
+    @Test
+    void patternsThatAreSmallOnlyAsTextAreRefused() {
+        int counts = schemas.add(Schemas.of(SchemaType.JSON, "{'pattern':'{999999999}{999999999}'}"));
+        int letters = schemas.add(Schemas.of(
+                SchemaType.JSON,
+                IntStream.range(0, 120)
+                        .mapToObj(each -> "{'pattern':'" + "\\\\p{L}".repeat(390) + each + "'}")
+                        .collect(Collectors.joining(",", "{'allOf':[", "]}"))));
+
+        assertThatThrownBy(() -> schemas.encode(counts, "'a'")).hasMessageContaining("too large");
+        assertThatThrownBy(() -> schemas.encode(letters, "'a'"))
+                .hasMessageContaining("more than 50000 characters together");
     }
 }

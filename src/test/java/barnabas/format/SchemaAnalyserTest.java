@@ -226,7 +226,7 @@ class SchemaAnalyserTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {'type':'bytes','logicalType':'decimal','precision':9,'scale':4}    | {'type':'bytes','logicalType':'decimal','precision':7,'scale':2} | false
-            {'type':'bytes','logicalType':'decimal','precision':6,'scale':2}    | {'type':'bytes','logicalType':'decimal','precision':7,'scale':2} | false
+            {'type':'bytes','logicalType':'decimal','precision':6,'scale':2}    | {'type':'bytes','logicalType':'decimal','precision':7,'scale':2} | true
             {'type':'bytes','logicalType':'decimal','precision':9,'scale':2}    | {'type':'bytes','logicalType':'decimal','precision':7,'scale':2} | true
             ['null',{'type':'long','logicalType':'timestamp-micros'}]           | {'type':'long','logicalType':'timestamp-millis'}                 | false
             ['null',{'type':'long','logicalType':'time-micros'}]                | ['null',{'type':'int','logicalType':'time-millis'}]              | false

@@ -48,8 +48,8 @@ class SourceFilesTest {
 
         Source.Usable source = (Source.Usable) new SourceFiles(folder, 1 << 20).read("old");
 
-        assertThat(source.settings())
-                .containsEntry("ssl.truststore.certificates", Files.readString(certificates.pem("ca")));
+        assertThat(source.settings().get("ssl.truststore.certificates"))
+                .isEqualToNormalizingNewlines(Files.readString(certificates.pem("ca")));
         assertThat(source.connection()
                         .security()
                         .tls()
