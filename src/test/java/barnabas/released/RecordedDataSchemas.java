@@ -90,9 +90,15 @@ final class RecordedDataSchemas {
                     .mapToInt(version -> version.path("id").asInt())
                     .max()
                     .orElseThrow();
+            assertThat(registry.get("/schemas/ids/" + highestKept + "?fetchMaxId=true")
+                            .ok()
+                            .path("maxId")
+                            .asInt())
+                    .as("the id of a schema that was deleted for good")
+                    .isEqualTo(highestKept + 1);
             assertThat(registry.register(ORDERS, order(100)).ok().path("id").asInt())
-                    .as("the id after that of a schema that was deleted for good")
-                    .isEqualTo(highestKept + 2);
+                    .as("the next id in data that have a mirror (rule R23)")
+                    .isGreaterThan(1 << 30);
         }
     }
 }
