@@ -3,6 +3,7 @@ package barnabas.metadata;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
  * @param sourceStart until the copy has begun, the first one that was seen
  * @param seenMs when the source had this start and this end
  * @param levelMs the copy has all that the source had at this time
+ * @param firstSeenMs when the source was first seen, which is about when the copy began
  * @param schemaIds earlier ids of this cluster's registry that copied records use (rule R23)
  */
 public record CopyPosition(
@@ -21,6 +23,7 @@ public record CopyPosition(
         long sourceEnd,
         long seenMs,
         long levelMs,
+        long firstSeenMs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> schemaIds) {
     public static final long UNKNOWN = -1;
 
@@ -29,6 +32,18 @@ public record CopyPosition(
 
     public CopyPosition {
         schemaIds = schemaIds == null ? List.of() : List.copyOf(schemaIds);
+    }
+
+    /** One observation. */
+    public CopyPosition(
+            int partition,
+            long end,
+            long sourceStart,
+            long sourceEnd,
+            long seenMs,
+            long levelMs,
+            List<Integer> schemaIds) {
+        this(partition, end, sourceStart, sourceEnd, seenMs, levelMs, seenMs, schemaIds);
     }
 
     public static CopyPosition unknown(int partition) {
@@ -58,6 +73,10 @@ public record CopyPosition(
                 newer.sourceEnd,
                 newer.seenMs,
                 Math.max(levelMs, other.levelMs),
+                LongStream.of(firstSeenMs, other.firstSeenMs)
+                        .filter(ms -> ms != UNKNOWN)
+                        .min()
+                        .orElse(UNKNOWN),
                 Stream.concat(other.schemaIds.stream(), schemaIds.stream())
                         .distinct()
                         .limit(SCHEMA_IDS_MAX)

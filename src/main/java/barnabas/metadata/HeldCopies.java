@@ -42,7 +42,10 @@ public final class HeldCopies {
         new TreeMap<>(changes).forEach((key, value) -> {
             taken.put(key, value);
             TopicSettings after = TopicConfigs.settings(MetadataImage.merged(topic.configs(), taken), defaults);
-            if (new RecordLosses(before, after).arePossible()) {
+            boolean dropsTombstones = after.cleanup().compacts()
+                    && after.compaction().deleteRetentionMs()
+                            < before.compaction().deleteRetentionMs();
+            if (dropsTombstones || new RecordLosses(before, after).arePossible()) {
                 taken.remove(key);
             }
         });

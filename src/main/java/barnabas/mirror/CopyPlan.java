@@ -69,6 +69,7 @@ public final class CopyPlan {
     private long knownStart;
     private long corruptOffset = -1;
     private int crcFailures;
+    private boolean isOverdue;
 
     /** @param lastBatch null if the log has no batch */
     public CopyPlan(long end, @Nullable BatchHeader lastBatch, int batchBytesMax) {
@@ -95,6 +96,11 @@ public final class CopyPlan {
 
     public boolean canCompare() {
         return last != null;
+    }
+
+    /** Says whether the {@link TombstoneDeadline} has passed. While it has, each sign of compaction stops the copy. */
+    public void setOverdue(boolean overdue) {
+        isOverdue = overdue;
     }
 
     /** Returns the offset of the first fetch. Call this again after each break, in which the source may have changed. */
@@ -175,7 +181,7 @@ public final class CopyPlan {
             BatchHeader header = BatchHeader.read(batch, 0);
             // The CRC does not cover the base offset.
             boolean isIntact = BatchHeader.hasValidCrc(batch, 0) && header.baseOffset() < sourceEnd;
-            String stop = isIntact ? add(header, batch, planned) : countCrcFailure(header);
+            String stop = isIntact ? add(header, batch, planned, sourceStart) : countCrcFailure(header);
             if (stop != null || !isIntact) {
                 // The log start must not follow a source that has not passed the comparison.
                 Append before = planned.isEmpty() ? null : append(from, planned, sourceStart, firstOffset);
@@ -204,7 +210,7 @@ public final class CopyPlan {
     }
 
     /** Returns why the batch cannot follow, or null. */
-    private @Nullable String add(BatchHeader header, ByteBuffer batch, List<ByteBuffer> planned) {
+    private @Nullable String add(BatchHeader header, ByteBuffer batch, List<ByteBuffer> planned, long sourceStart) {
         boolean isComparing = phase == Phase.COMPARING;
         phase = Phase.COPYING;
         if (header.baseOffset() < end) {
@@ -215,6 +221,10 @@ public final class CopyPlan {
         String fault = fault(header, batch);
         if (fault != null) {
             return fault;
+        }
+        if (isOverdue && (header.baseOffset() > Math.max(end, sourceStart) || header.hasGaps())) {
+            return "the copy is further behind than delete.retention.ms, and the source has compacted the offsets from "
+                    + end + " on, so it may have removed tombstones or the ends of transactions";
         }
         if (header.isRaftControl() || header.isPurge()) {
             fill(header.nextOffset(), planned); // it would pass for an entry of our own

@@ -3,6 +3,7 @@ package barnabas.mirror;
 import barnabas.metadata.CopyPosition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,20 +59,24 @@ public final class Lag {
         }
     }
 
+    /** Empty until a fetch is committed. */
+    public OptionalLong lagMs(long nowMs) {
+        return committed == null ? OptionalLong.empty() : OptionalLong.of(nowMs - committed.sentMs());
+    }
+
     /**
      * The state at this moment.
      *
      * @param lastRecordAgeMs stands in until a fetch is committed; -1 if there is no record
      */
     public CopyStatus status(@Nullable String waitsFor, long nowMs, long lastRecordAgeMs) {
-        long lagMs = committed == null ? lastRecordAgeMs : nowMs - committed.sentMs();
         return new CopyStatus(
                 waitsFor,
                 sourceStart,
                 sourceEnd,
                 respondedMs - endMovedMs,
                 offsetsPerSecond(nowMs),
-                lagMs,
+                lagMs(nowMs).orElse(lastRecordAgeMs),
                 nowMs - respondedMs,
                 List.of());
     }

@@ -173,6 +173,18 @@ class MirrorUpdatesTest {
     }
 
     @Test
+    void aPausedCopyKeepsItsTombstonesAsLongAsBefore() {
+        createWith("orders");
+        Uuid orders = image.topic("orders").id();
+        change(new MirrorChange.CopySettings(orders, Map.of("cleanup.policy", "compact")));
+        change(new MirrorChange.Update("old", null, null, 0L));
+
+        change(new MirrorChange.CopySettings(orders, Map.of("delete.retention.ms", "1")));
+
+        assertThat(image.topic("orders").configs()).containsOnlyKeys("cleanup.policy");
+    }
+
+    @Test
     void aDeletedTopicIsCopiedAnewAfterADrillButNotAfterAPlannedPromotion() {
         createWith("drilled", "moved");
         promote(true, "drilled");
@@ -200,7 +212,7 @@ class MirrorUpdatesTest {
                 "old", orders, List.of(new CopyPosition(1, 3000, 0, 3000, 2000, 2000, List.of())), false));
 
         assertThat(image.account("old").positions(image.topic("orders")))
-                .containsExactly(CopyPosition.unknown(0), newer);
+                .containsExactly(CopyPosition.unknown(0), new CopyPosition(1, 544, 0, 3000, 900, 500, 400, List.of(7)));
     }
 
     @Test

@@ -12,6 +12,7 @@ import barnabas.metadata.MirroredTopic;
 import barnabas.mirror.CopyPlan;
 import barnabas.mirror.CopyStatus;
 import barnabas.mirror.Lag;
+import barnabas.mirror.TombstoneDeadline;
 import barnabas.model.Eras;
 import barnabas.model.PartitionId;
 import barnabas.partition.CopyTarget;
@@ -20,6 +21,7 @@ import barnabas.records.BatchHeader;
 import barnabas.records.CorruptBatchException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -46,12 +48,14 @@ final class PartitionCopier {
     private final PartitionId id;
     private final TopicPartition atSource;
     private final MirroredTopic topic;
+    private final Replica replica;
     private final CopyTarget target;
     private final int epoch;
     private final MirrorParts parts;
     private final Loop loop;
     private final SourceConnection source;
     private final Lag lag = new Lag();
+    private final TombstoneDeadline tombstones;
     private final UsedSchemaIds schemaIds = new UsedSchemaIds();
 
     /** The source's log start, as far as this log has it or an event has named it. */
@@ -88,12 +92,14 @@ final class PartitionCopier {
         this.id = id;
         this.atSource = new TopicPartition(id.topic(), id.partition());
         this.topic = topic;
+        this.replica = replica;
         this.target = replica.copyTarget();
         this.epoch = replica.snapshot().leaderEpoch();
         this.knownStart = replica.snapshot().logStartOffset();
         this.parts = parts;
         this.loop = source.loop();
         this.source = source;
+        this.tombstones = new TombstoneDeadline(parts.clock().millis());
         this.copiedMs = loop.nowMs();
         this.heldBackMs = copiedMs;
         this.respondedMs = copiedMs - SILENCE_MAX_MS;
@@ -179,6 +185,7 @@ final class PartitionCopier {
         CopyPlan current = Objects.requireNonNull(plan);
         respondedMs = loop.nowMs();
         lastError = null;
+        current.setOverdue(isOverdue(current.end() <= response.logStart()));
         CopyPlan.Step step = current.onResponse(
                 response.session(), response.batches(), response.logStart(), response.highWatermark());
         if (current.isCopying() && step.stop() == null) {
@@ -195,6 +202,18 @@ final class PartitionCopier {
         if (step.stop() != null) {
             stopFor(step.stop());
         }
+    }
+
+    /** @param hasNoRecords whether the copy is empty, or the source has deleted all that it has */
+    private boolean isOverdue(boolean hasNoRecords) {
+        long nowMs = parts.clock().millis();
+        lag.onCommitted(target.highWatermark(), respondedMs);
+        (hasNoRecords ? OptionalLong.of(0) : lag.lagMs(respondedMs))
+                .ifPresent(lagMs -> tombstones.onSafeAt(nowMs - lagMs));
+        return tombstones.hasPassed(
+                replica.settings(),
+                parts.cluster().image().account(topic.mirror()).position(id.topicId(), id.partition()),
+                nowMs);
     }
 
     private void append(CopyPlan madeBy, CopyPlan.Append append, Runnable release) {

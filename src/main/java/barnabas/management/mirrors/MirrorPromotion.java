@@ -93,7 +93,7 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
         return new PlannedPromotion.Result(List.of(), notCopied, List.of(), false);
     }
 
-    /** From the stored account, as everybody will see it later. Below its feature level, only this response has the loss. */
+    /** A planned promotion stores what has reached the source meanwhile. A forced one has no newer figures than {@code before}. */
     private MirrorViews.@Nullable PromotionLoss loss(MirrorDescription before, MirrorReports reports) {
         List<TopicImage> copies = before.account().topics().stream()
                 .filter(topic -> topic.isMirrored() && asked.includes(topic.name()))
@@ -103,7 +103,7 @@ record MirrorPromotion(MirrorParts parts, ControllerRequests controller, MirrorI
         }
         MirrorDescription after = new MirrorDescription(parts, mirror, reports);
         Promotion stored = after.account().promotion(copies.getFirst());
-        return stored == null
+        return stored == null || asked.force()
                 ? before.loss(new Promotion(asked.force(), before.account().nowMs()), copies)
                 : after.loss(
                         stored,

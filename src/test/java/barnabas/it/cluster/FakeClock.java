@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Assumptions;
  * Makes a broker's wall clock wrong with libfaketime. Its monotonic clock stays right. This does not use the command
  * {@code faketime}, because it forks, and the broker would survive when the command is killed.
  */
-final class FakeClock {
+public final class FakeClock {
     private FakeClock() {}
 
     /** The beginning of the command line of a broker whose clock is always wrong by this much, like {@code +1h}. */
-    static List<String> off(String by) throws IOException {
+    public static List<String> off(String by) throws IOException {
         return env("FAKETIME=" + by);
     }
 
