@@ -12,11 +12,11 @@ import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 
 /**
- * Finds the values that a reader would take for others, because it has another logical type (rule R16). Avro's own check ignores
- * these types, and passes a change from milliseconds to microseconds.
+ * Finds the values that a reader would take for others, because it has another logical type, and the symbols that it lacks (rule
+ * R16). Avro's own check ignores logical types, so it passes a change from milliseconds to microseconds.
  */
 final class AvroChangedValues {
-    /** The names of the records that have been compared. */
+    /** The names of the records and enums that have been compared. */
     private final Set<List<String>> compared = new HashSet<>();
 
     private final List<String> causes = new ArrayList<>();
@@ -41,6 +41,7 @@ final class AvroChangedValues {
                 case ARRAY -> compare(read.getElementType(), written.getElementType(), place);
                 case MAP -> compare(read.getValueType(), written.getValueType(), place);
                 case RECORD -> compareFields(read, written);
+                case ENUM -> compareSymbols(read, written, place);
                 default -> compareLogicalTypes(read, written, place);
             }
         }
@@ -57,7 +58,7 @@ final class AvroChangedValues {
                     case LONG -> written.getType() == Schema.Type.INT;
                     case STRING -> written.getType() == Schema.Type.BYTES;
                     case BYTES -> written.getType() == Schema.Type.STRING;
-                    case RECORD, FIXED -> branch.getType() == written.getType() && hasNameOf(branch, written);
+                    case RECORD, FIXED, ENUM -> branch.getType() == written.getType() && hasNameOf(branch, written);
                     default -> false;
                 })
                 .findFirst();
@@ -76,6 +77,18 @@ final class AvroChangedValues {
                         .findFirst()
                         .ifPresent(former -> compare(
                                 field.schema(), former.schema(), new AvroFields.Located(read, field).describe()));
+            }
+        }
+    }
+
+    private void compareSymbols(Schema read, Schema written, String place) {
+        if (read.getEnumDefault() == null && compared.add(List.of(read.getFullName(), written.getFullName()))) {
+            List<String> missing = written.getEnumSymbols().stream()
+                    .filter(symbol -> !read.hasEnumSymbol(symbol))
+                    .toList();
+            if (!missing.isEmpty()) {
+                causes.add(place + " has the enum " + read.getFullName() + ", which lacks the symbols " + missing
+                        + ", and has no default");
             }
         }
     }

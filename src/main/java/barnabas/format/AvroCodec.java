@@ -1,7 +1,6 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -20,8 +19,8 @@ record AvroCodec(Schema schema) implements RecordCodec {
     }
 
     @Override
-    public void encode(JsonNode json, @Nullable String message, OutputStream bytes) throws IOException {
-        bytes.write(new JsonToAvro().convert(json, schema));
+    public void encode(ExactJson json, @Nullable String message, OutputStream bytes) throws IOException {
+        bytes.write(new JsonToAvro().convert(json.tree(), schema));
     }
 
     /** Whether the JSON of a union has the form {@code {"branch": value}}. */

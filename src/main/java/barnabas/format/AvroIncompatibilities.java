@@ -38,13 +38,10 @@ final class AvroIncompatibilities {
             case READER_FIELD_MISSING_DEFAULT_VALUE ->
                 Stream.of("the field '" + fault.getMessage() + "' of " + read.getFullName()
                         + " is not in those records, and has no default");
-            case MISSING_ENUM_SYMBOLS ->
-                Stream.of(placeOf(read) + " has the enum " + read.getFullName() + ", which lacks the symbols "
-                        + fault.getMessage() + ", and has no default");
             case FIXED_SIZE_MISMATCH ->
                 Stream.of(placeOf(read) + " has " + read.getFixedSize() + " bytes, and those records have "
                         + written.getFixedSize());
-            case NAME_MISMATCH, TYPE_MISMATCH -> Stream.of(mismatch(read, written));
+            case NAME_MISMATCH, TYPE_MISMATCH, MISSING_ENUM_SYMBOLS -> Stream.of(mismatch(read, written));
             case MISSING_UNION_BRANCH -> explainUnion(fault);
         };
     }

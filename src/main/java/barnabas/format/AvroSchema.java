@@ -3,6 +3,8 @@ package barnabas.format;
 import barnabas.schema.Analysis;
 import barnabas.schema.SchemaError;
 import barnabas.schema.SchemaRefusal;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -16,6 +18,7 @@ final class AvroSchema implements ParsedSchema {
     private final long weight;
     private final List<String> dependencies;
     private final Schema root;
+    private final boolean hasEnum;
 
     /** The named types that the dependencies define. */
     private final List<Schema> referenced;
@@ -27,6 +30,7 @@ final class AvroSchema implements ParsedSchema {
         Schema.Parser parser = parserWithDependencies();
         this.referenced = List.copyOf(parser.getTypes().values());
         this.root = call(() -> parser.parse(text));
+        this.hasEnum = parser.getTypes().values().stream().anyMatch(type -> type.getType() == Schema.Type.ENUM);
     }
 
     /** Accepts any names and defaults, as other registries have. Throws a {@link SchemaRefusal}. */
@@ -57,10 +61,11 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public void requireValid() {
+    public List<String> validate() {
         Schema.Parser strict = new Schema.Parser(NameValidator.UTF_VALIDATOR).setValidateDefaults(false);
         call(() -> strict.addTypes(referenced).parse(text));
         new AvroDefaults().requireValid(AvroFields.of(root, referenced));
+        return List.of();
     }
 
     /** Rule R11: the text as Avro prints it, with the types of the dependencies left as names. */
@@ -88,11 +93,33 @@ final class AvroSchema implements ParsedSchema {
 
     @Override
     public Stream<String> whyCannotRead(ParsedSchema writer) {
-        Schema written = ((AvroSchema) writer).root;
+        AvroSchema written = (AvroSchema) writer;
         return Stream.<Supplier<Stream<String>>>of(
-                        () -> new AvroIncompatibilities(root).with(written),
-                        () -> AvroChangedValues.between(root, written))
+                        () -> new AvroIncompatibilities(root).with(written.withoutSymbols()),
+                        () -> AvroChangedValues.between(root, written.root))
                 .flatMap(Supplier::get);
+    }
+
+    /** The library would search a list for each symbol of a writer's enum, so {@link AvroChangedValues} compares the symbols. */
+    private Schema withoutSymbols() {
+        return hasEnum
+                ? new AvroSchema(
+                                withoutSymbols(text),
+                                dependencies.stream()
+                                        .map(AvroSchema::withoutSymbols)
+                                        .toList(),
+                                weight)
+                        .root
+                : root;
+    }
+
+    private static String withoutSymbols(String text) {
+        JsonNode tree = JsonText.parse(text);
+        tree.findParents("symbols").stream()
+                .filter(type -> type.path("type").asText().equals("enum"))
+                .forEach(type ->
+                        ((ObjectNode) type).<ObjectNode>without("default").putArray("symbols"));
+        return tree.toString();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class AvroToJson {
     private void convert(Schema type) throws IOException {
         switch (type.getType()) {
             case NULL -> json.writeNull();
-            case BOOLEAN -> json.writeBoolean(avro.readBoolean());
+            case BOOLEAN -> json.writeBoolean(readBoolean());
             case INT -> integer(type, avro.readInt());
             case LONG -> integer(type, avro.readLong());
             case FLOAT -> json.writeNumber(avro.readFloat());
@@ -129,9 +130,18 @@ final class AvroToJson {
     private <T> T choose(List<T> choices, String kind) throws IOException {
         int index = avro.readInt();
         if (index < 0 || index >= choices.size()) {
-            throw new UnfitRecordException("it has the " + kind + " number " + index + " of " + choices.size());
+            throw unfit("has the " + kind + " number " + index + " of " + choices.size());
         }
         return choices.get(index);
+    }
+
+    /** Java's library takes any other byte for false, and Python's for true. */
+    private boolean readBoolean() throws IOException {
+        byte stored = readBytes(1)[0];
+        if (stored != 0 && stored != 1) {
+            throw unfit("has a boolean that is neither 0 nor 1");
+        }
+        return stored == 1;
     }
 
     private String readString() throws IOException {
@@ -141,14 +151,14 @@ final class AvroToJson {
                     .decode(ByteBuffer.wrap(readBytes(avro.readLong())))
                     .toString();
         } catch (CharacterCodingException noText) {
-            throw UnfitRecordException.at(
-                    json.getOutputContext()
-                            .pathAsPointer()
-                            .toString()
-                            .replaceFirst("^/", "")
-                            .replace('/', '.'),
-                    "has a string that is not UTF-8");
+            throw unfit("has a string that is not UTF-8");
         }
+    }
+
+    /** The generator has not counted the item that is being read. */
+    private UnfitRecordException unfit(String fault) {
+        JsonStreamContext place = json.getOutputContext();
+        return UnfitRecordException.at(place.inArray() ? place.getParent() : place, fault);
     }
 
     private byte[] readBytes(long length) throws IOException {

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,8 @@ final class JsonComparison {
     /** The pairs without a cause, in the order in which they were begun. Only the outermost comparison has any. */
     private final List<Assumed> assumed = new ArrayList<>();
 
+    private final IdentityHashMap<JsonNode, JsonBranches> indexed = new IdentityHashMap<>();
+
     private final JsonComparison outermost;
     private @Nullable JsonComparison reversed;
     private @Nullable JsonComparison ofWriters;
@@ -68,7 +71,7 @@ final class JsonComparison {
     }
 
     Optional<String> firstCause() {
-        return readers.differsOnlyInWords(writers) ? Optional.empty() : whyNot(readers.root(), writers.root(), "");
+        return whyNot(readers.root(), writers.root(), "");
     }
 
     /** The comparison in which reader and writer have changed places. */
@@ -179,8 +182,8 @@ final class JsonComparison {
             Function<JsonNode, Optional<String>> whyNotPart = part -> whyNotOfType(part, written, type, path);
             cause = (reader.has("$ref") ? whyNotPart.apply(readers.targetOf(reader)) : Optional.<String>empty())
                     .or(() -> first(reader.path("allOf"), whyNotPart))
-                    .or(() -> whyNoBranch(reader.path("anyOf"), whyNotPart, type, path))
-                    .or(() -> whyNoBranch(reader.path("oneOf"), whyNotPart, type, path))
+                    .or(() -> whyNoBranch(reader.path("anyOf"), written, whyNotPart, type, path))
+                    .or(() -> whyNoBranch(reader.path("oneOf"), written, whyNotPart, type, path))
                     .or(() -> whySeveralBranches(reader.path("oneOf"), written, type, path));
         }
         outermost.depth--;
@@ -200,12 +203,16 @@ final class JsonComparison {
     }
 
     private boolean hasTwoThatAccept(JsonNode branches, Written written, String type) {
-        return branches.valueStream()
+        return candidates(branches, written)
                         .filter(branch ->
                                 whyNotOfType(branch, written, type, "").isEmpty())
                         .limit(2)
                         .count()
                 > 1;
+    }
+
+    private Stream<JsonNode> candidates(JsonNode branches, Written written) {
+        return outermost.indexed.computeIfAbsent(branches, JsonBranches::new).candidatesFor(written.schemas());
     }
 
     /** The comparison of the writer's schemas with each other. */
@@ -216,15 +223,19 @@ final class JsonComparison {
         return ofWriters;
     }
 
-    private static Optional<String> whyNoBranch(
-            JsonNode branches, Function<JsonNode, Optional<String>> whyNotBranch, String type, String path) {
+    private Optional<String> whyNoBranch(
+            JsonNode branches,
+            Written written,
+            Function<JsonNode, Optional<String>> whyNotBranch,
+            String type,
+            String path) {
         if (branches.isMissingNode()) {
             return Optional.empty();
         }
         String wrongType = JsonConstraints.wrongType(path, type);
         String cause = wrongType;
-        for (JsonNode branch : branches) {
-            Optional<String> ofBranch = whyNotBranch.apply(branch);
+        for (Iterator<JsonNode> each = candidates(branches, written).iterator(); each.hasNext(); ) {
+            Optional<String> ofBranch = whyNotBranch.apply(each.next());
             if (ofBranch.isEmpty()) {
                 return ofBranch;
             }

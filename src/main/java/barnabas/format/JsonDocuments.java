@@ -51,8 +51,13 @@ final class JsonDocuments {
         this.dependencies = dependencies;
     }
 
-    static JsonDocuments of(String text, List<Analysis.Dependency> dependencies) {
-        return of(text, dependencies, UnaryOperator.identity());
+    static JsonDocuments of(Analysis.Resolved resolved) {
+        return of(resolved.schema().text(), resolved.dependencies(), UnaryOperator.identity());
+    }
+
+    /** What a comparison looks at. */
+    static JsonDocuments onlyConstraints(Analysis.Resolved resolved) {
+        return of(resolved.schema().text(), resolved.dependencies(), JsonDraft::removeAllButConstraints);
     }
 
     private static JsonDocuments of(
@@ -70,15 +75,6 @@ final class JsonDocuments {
             documents.index(document, dependency.name(), JsonDraft.of(document), false);
         }
         return documents;
-    }
-
-    /** What a comparison looks at. */
-    JsonDocuments withoutIgnoredKeywords() {
-        return of(root.toString(), dependencies, JsonDraft::withoutIgnoredKeywords);
-    }
-
-    JsonDocuments withRoot(String text) {
-        return of(text, dependencies);
     }
 
     private void index(JsonNode schema, String outerBase, JsonDraft ofDocument, boolean isOwn) {
@@ -185,16 +181,6 @@ final class JsonDocuments {
                         .filter(name -> address.endsWith("/" + name))
                         .max(Comparator.comparingInt(String::length))
                         .map(byAddress::get));
-    }
-
-    /** Whether the other documents differ from these only in titles, descriptions, comments and examples. */
-    boolean differsOnlyInWords(JsonDocuments other) {
-        return dependencies.equals(other.dependencies) && withoutWords(root).equals(withoutWords(other.root));
-    }
-
-    private static JsonNode withoutWords(JsonNode schema) {
-        return JsonKeywords.changedCopy(
-                schema, each -> each.remove(List.of("title", "description", "$comment", "examples")));
     }
 
     /** The root and its subschemas, without those of the dependencies. */

@@ -1,7 +1,6 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,15 +18,19 @@ enum JsonDraft {
 
     private final String address;
 
+    /** The part of the address that people do not vary. */
+    private final String core;
+
     JsonDraft(String address) {
         this.address = address;
+        this.core = address.replaceAll("^https?://|/schema#?$", "");
     }
 
     /** Confluent's serializers take draft 7 for a document that names no draft, or an unknown one. */
     static JsonDraft of(JsonNode document) {
         String named = document.path("$schema").asText();
         return Stream.of(values())
-                .filter(draft -> named.contains(draft.address.replaceAll("^https?://|/schema#?$", "")))
+                .filter(draft -> named.contains(draft.core))
                 .findFirst()
                 .orElse(DRAFT_7);
     }
@@ -40,13 +43,9 @@ enum JsonDraft {
         return isBefore(DRAFT_2019);
     }
 
-    /** In draft 4, a number with a point is no integer. */
-    boolean comparesNumbersByValue() {
-        return this != DRAFT_4;
-    }
-
     private boolean ignores(String keyword) {
         return switch (keyword) {
+            case "title", "description", "$comment", "examples" -> true;
             case "const", "contains", "propertyNames" -> isBefore(DRAFT_6);
             case "if", "then", "else" -> isBefore(DRAFT_7);
             case "dependentRequired",
@@ -61,17 +60,18 @@ enum JsonDraft {
         };
     }
 
-    /** A copy of a document without the keywords that its draft does not have, and which therefore constrain nothing. */
-    static JsonNode withoutIgnoredKeywords(JsonNode document) {
+    /** Removes the keywords that only describe, and those that a document's draft does not have. */
+    static JsonNode removeAllButConstraints(JsonNode document) {
         JsonDraft draft = of(document);
-        return JsonKeywords.changedCopy(
+        return JsonKeywords.changeAll(
                 document, schema -> schema.properties().removeIf(each -> draft.ignores(each.getKey())));
     }
 
     /** A copy of a document that names its draft exactly, has an absolute id, and no forms of draft 4 in a later one. */
     static JsonNode forValidator(JsonNode document) {
         JsonDraft draft = of(document);
-        JsonNode copy = JsonKeywords.changedCopy(document, draft == DRAFT_4 ? schema -> {} : JsonDraft::prepare);
+        JsonNode copy =
+                JsonKeywords.changeAll(document.deepCopy(), draft == DRAFT_4 ? schema -> {} : JsonDraft::prepare);
         if (copy instanceof ObjectNode root) {
             root.put("$schema", draft.address);
             String id = draft == DRAFT_4 ? "id" : "$id";
@@ -83,9 +83,6 @@ enum JsonDraft {
     }
 
     private static void prepare(ObjectNode schema) {
-        Stream.of("const", "enum")
-                .filter(schema::has)
-                .forEach(keyword -> schema.set(keyword, withPlainIntegers(schema.get(keyword))));
         JsonNode id = schema.remove("id");
         if (id != null && id.isTextual()) {
             schema.putIfAbsent("$id", id);
@@ -95,30 +92,5 @@ enum JsonDraft {
                 schema.set(exclusive, schema.remove(bound));
             }
         });
-    }
-
-    /** The library takes 1 and 1.0 for different items. */
-    static JsonNode withPlainIntegers(JsonNode json) {
-        if (json.isFloatingPointNumber() && json.canConvertToExactIntegral()) {
-            // These are the nodes that Jackson's parser makes.
-            JsonNodeFactory nodes = JsonNodeFactory.instance;
-            if (json.canConvertToInt()) {
-                return nodes.numberNode(json.intValue());
-            }
-            return json.canConvertToLong()
-                    ? nodes.numberNode(json.longValue())
-                    : nodes.numberNode(json.bigIntegerValue());
-        }
-        if (json.isArray()) {
-            return JsonNodeFactory.instance
-                    .arrayNode()
-                    .addAll(json.valueStream().map(JsonDraft::withPlainIntegers).toList());
-        }
-        if (json.isObject()) {
-            ObjectNode copy = JsonNodeFactory.instance.objectNode();
-            json.forEachEntry((name, value) -> copy.set(name, withPlainIntegers(value)));
-            return copy;
-        }
-        return json;
     }
 }

@@ -76,16 +76,15 @@ final class JsonKeywords {
         return inner;
     }
 
-    /** Changes a copy of the document, and of each schema within it. */
-    static JsonNode changedCopy(JsonNode document, Consumer<ObjectNode> change) {
-        JsonNode copy = document.deepCopy();
-        for (Deque<JsonNode> open = new ArrayDeque<>(List.of(copy)); !open.isEmpty(); ) {
+    /** Changes the document and each schema within it, and returns the document. */
+    static JsonNode changeAll(JsonNode document, Consumer<ObjectNode> change) {
+        for (Deque<JsonNode> open = new ArrayDeque<>(List.of(document)); !open.isEmpty(); ) {
             if (open.remove() instanceof ObjectNode schema) {
                 change.accept(schema);
                 open.addAll(subschemas(schema));
             }
         }
-        return copy;
+        return document;
     }
 
     /** Checks the keywords of one schema, without those of its subschemas. */

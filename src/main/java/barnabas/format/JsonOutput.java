@@ -1,15 +1,20 @@
 package barnabas.format;
 
+import barnabas.schema.SchemaLimits;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamWriteConstraints;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.Writer;
 
 /** Writes the JSON of a decoded record, and ends the decoding at the limits of rule R21. */
 final class JsonOutput {
     static final String TOO_DEEP = "it is nested more than " + JsonText.NESTING_MAX + " deep";
+
+    static final String MORE_FOLLOWS = "more follows after its JSON";
 
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamWriteConstraints(StreamWriteConstraints.builder()
@@ -29,25 +34,40 @@ final class JsonOutput {
         });
     }
 
-    static JsonGenerator generator(LimitedText target) throws IOException {
+    static JsonGenerator generator(Writer target) throws IOException {
         return JSON.createGenerator(target);
     }
 
-    /** Leaves out white space and needless escapes. Numbers stay as they are written. */
     static void copy(Reader source, JsonGenerator target) throws IOException {
-        try (JsonParser parser = JSON.createParser(source)) {
+        copy(JSON.createParser(source), target);
+    }
+
+    /** Leaves out white space and needless escapes. Numbers stay as they are written. */
+    static void copy(JsonParser parser, JsonGenerator target) throws IOException {
+        try (parser) {
             do {
                 if (parser.nextToken() == null) {
                     throw new UnfitRecordException(RecordCodec.TOO_SHORT);
                 } else if (parser.currentToken().isNumeric()) {
                     target.writeNumber(parser.getText());
                 } else {
+                    requireUnicode(parser);
                     target.copyCurrentEvent(parser);
                 }
             } while (!parser.getParsingContext().inRoot());
             if (parser.nextToken() != null) {
-                throw new UnfitRecordException("more follows after its JSON");
+                throw new UnfitRecordException(MORE_FOLLOWS);
             }
+        }
+    }
+
+    /** JSON can spell half of a surrogate pair, which UTF-8 cannot carry. */
+    static void requireUnicode(JsonParser parser) throws IOException {
+        if (!SchemaLimits.isUnicode(parser.getText())) {
+            boolean isName = parser.hasToken(JsonToken.FIELD_NAME);
+            throw UnfitRecordException.at(
+                    isName ? parser.getParsingContext().getParent() : parser.getParsingContext(),
+                    "has half of a Unicode surrogate pair");
         }
     }
 }

@@ -38,8 +38,9 @@ final class JsonPatterns {
 
     /** Adds a pattern to those of the schema, without compiling it. One that is too large by itself is never compiled. */
     void count(String pattern) {
-        if (counted.add(pattern) && size(pattern) <= SIZE_MAX) {
-            totalSize += (int) size(pattern) + SIZE_OF_PROPERTY * (pattern.split("\\\\[pP]", -1).length - 1);
+        long size = counted.add(pattern) ? size(pattern) : Long.MAX_VALUE;
+        if (size <= SIZE_MAX) {
+            totalSize += (int) size + SIZE_OF_PROPERTY * (pattern.split("\\\\[pP]", -1).length - 1);
         }
         if (totalSize > TOTAL_SIZE_MAX) {
             throw SchemaError.TOO_LARGE.because(

@@ -2,30 +2,22 @@ package barnabas.format;
 
 import barnabas.schema.Schema;
 import barnabas.schema.SchemaError;
-import barnabas.schema.SchemaLimits;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads JSON that a user has sent, within the limits of rule R17. */
@@ -38,7 +30,7 @@ public final class JsonText {
     /** Arithmetic would write out all the zeros of a number. */
     private static final int EXPONENT_MAX = 1000;
 
-    private static final String HUGE_EXPONENT = "with an exponent beyond " + EXPONENT_MAX;
+    static final String HUGE_EXPONENT = "with an exponent beyond " + EXPONENT_MAX;
 
     private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
@@ -65,7 +57,7 @@ public final class JsonText {
             if (tree.isMissingNode()) {
                 throw SchemaError.INVALID_SCHEMA.because("The schema is empty.");
             }
-            if (hasValue(tree, JsonText::hasHugeExponent)) {
+            if (hasHugeExponent(tree)) {
                 throw SchemaError.TOO_LARGE.because("The schema has a number " + HUGE_EXPONENT + ".");
             }
             return tree;
@@ -76,50 +68,21 @@ public final class JsonText {
         }
     }
 
-    /** The JSON of a record that is to be encoded. A repeated key would lose one of its values. */
-    static JsonNode parseRecord(byte[] json) throws IOException {
-        String text = StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(json))
-                .toString()
-                .replaceFirst("^\uFEFF", "");
-        ObjectReader reader = MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
-        JsonNode tree;
-        try (JsonParser parser = new WithNegativeZero(reader.createParser(text))) {
-            tree = Objects.<JsonNode>requireNonNullElse(reader.readTree(parser), MissingNode.getInstance());
-        }
-        if (tree.isMissingNode()) {
-            throw new UnfitRecordException("it is empty, and has to be JSON");
-        } else if (hasValue(tree, JsonText::hasHugeExponent)) {
-            throw new UnfitRecordException("it has a number " + HUGE_EXPONENT);
-        } else if (!SchemaLimits.isUnicode(tree.toString())) {
-            throw new UnfitRecordException("it has half of a Unicode surrogate pair");
-        }
-        return tree;
+    static ObjectReader reader() {
+        return MAPPER.reader();
     }
 
-    /** A {@code BigDecimal} has no negative zero. Jackson makes a double of each number that is called special here. */
-    private static final class WithNegativeZero extends JsonParserDelegate {
-        WithNegativeZero(JsonParser parser) {
-            super(parser);
-        }
-
-        @Override
-        public boolean isNaN() throws IOException {
-            return getText().matches("-0\\.?0*([eE].*)?");
-        }
-    }
-
-    private static boolean hasValue(JsonNode json, Predicate<JsonNode> wanted) {
-        return wanted.test(json) || json.valueStream().anyMatch(inner -> hasValue(inner, wanted));
-    }
-
-    private static boolean hasHugeExponent(JsonNode value) {
-        return value.isBigDecimal() && Math.abs((long) value.decimalValue().scale()) > EXPONENT_MAX;
+    static boolean hasHugeExponent(JsonNode value) {
+        return value.isBigDecimal()
+                ? Math.abs((long) value.decimalValue().scale()) > EXPONENT_MAX
+                : value.isContainerNode() && value.valueStream().anyMatch(JsonText::hasHugeExponent);
     }
 
     /** Throws if texts that are held at the same time have more tokens than one may have. */
     static void requireFewTokens(List<String> texts) {
+        if (texts.size() == 1) {
+            return; // Parsing checks a single text.
+        }
         long tokens = 0;
         for (String text : texts) {
             try (JsonParser parser = MAPPER.createParser(text)) {

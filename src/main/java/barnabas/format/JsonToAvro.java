@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryEncoder;
@@ -21,9 +20,9 @@ final class JsonToAvro {
     /** Defaults can contain further defaults, and each branch of a union may be tried. */
     private static final int STEPS_MAX = 1_000_000;
 
+    private static final int SYMBOLS_SHOWN_MAX = 30;
     private static final int BYTES_MAX = 16 << 20;
     private static final List<Schema.Type> ROUNDING = List.of(Schema.Type.DOUBLE, Schema.Type.FLOAT);
-    private static final Set<String> SPECIAL_NUMBERS = Set.of("NaN", "Infinity", "-Infinity");
 
     /** Is caught by nothing that tries the next branch of a union. */
     private static final class BeyondLimit extends IOException {
@@ -131,12 +130,13 @@ final class JsonToAvro {
 
     private static String floatingPoint(JsonNode json, Schema type, Place place) {
         // Avro has turned the text of a default into a number already.
-        if ((json.isTextual() || place.inDefault()) && SPECIAL_NUMBERS.contains(json.asText())) {
+        if ((json.isTextual() || place.inDefault()) && WrittenNumber.SPECIAL_NUMBERS.contains(json.asText())) {
             return json.asText();
         }
-        double rounded = type.getType() == Schema.Type.FLOAT ? json.floatValue() : json.doubleValue();
-        return require(json.isNumber() && Double.isFinite(rounded), json, type, place)
-                .asText();
+        boolean isFloat = type.getType() == Schema.Type.FLOAT;
+        boolean fits =
+                json.isNumber() && (place.inDefault() || !WrittenNumber.isOutOfRange(json.decimalValue(), isFloat));
+        return require(fits, json, type, place).asText();
     }
 
     private static byte[] bytes(JsonNode json, Schema type, Place place) {
@@ -273,7 +273,10 @@ final class JsonToAvro {
             return "a " + type.getLogicalType().getName() + " such as \"" + AvroLogicalTypes.printTime(type, 0) + "\"";
         }
         return switch (type.getType()) {
-            case ENUM -> "one of " + type.getEnumSymbols();
+            case ENUM ->
+                type.getEnumSymbols().size() > SYMBOLS_SHOWN_MAX
+                        ? "a symbol of " + type.getFullName()
+                        : "one of " + type.getEnumSymbols();
             case UNION ->
                 "one of the types "
                         + type.getTypes().stream().map(Schema::getFullName).toList();

@@ -10,148 +10,94 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
+import java.util.function.IntFunction;
 
 /** Encodes one Protobuf message with the library's parser of JSON. This class finds the field of each fault. */
-record JsonToProtobuf(TypeRegistry types) {
-    private static final Set<String> WITH_ANY_JSON = Set.of("google.protobuf.Value", "google.protobuf.ListValue");
+final class JsonToProtobuf {
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    Message convert(JsonNode json, Descriptor type) {
-        DynamicMessage.Builder record = DynamicMessage.newBuilder(type);
+    /** Each level takes several attempts with all that it contains. */
+    private static final int LEVELS_SEARCHED_MAX = 8;
+
+    private final TypeRegistry types;
+    private final ProtobufJsonCheck check;
+    private int levelsSearched;
+
+    JsonToProtobuf(TypeRegistry types) {
+        this.types = types;
+        this.check = new ProtobufJsonCheck(types);
+    }
+
+    Message convert(JsonNode given, Descriptor type) {
+        JsonNode json = check.check(given, type, "");
+        DynamicMessage.Builder record;
         try {
-            merge(json, record);
+            record = parse(json, type);
         } catch (InvalidProtocolBufferException unfit) {
-            throw locate(json, type, "", unfit);
+            throw UnfitRecordException.at(
+                    locate(json, type, ""),
+                    "does not fit: " + String.valueOf(unfit.getMessage()).replaceFirst("\\.$", ""));
         }
         if (!record.isInitialized()) {
             throw UnfitRecordException.at(record.findInitializationErrors().get(0), "is required, but missing");
         }
-        refuseGuesses(json, type, "");
         return record.build();
     }
 
-    /** The library takes an array of one value for that value, 31 February for 3 March, 5 for "5", and -0.0 for 0.0. */
-    private void refuseGuesses(JsonNode json, Descriptor type, String path) {
-        if (type.getFullName().equals(ProtobufFiles.ANY) && json instanceof ObjectNode any && any.has("@type")) {
-            Descriptor held = Objects.requireNonNull(
-                    ProtobufFiles.heldByAny(any.get("@type").asText(), types));
-            boolean hasOwnJson = held.getFile().getPackage().equals("google.protobuf");
-            refuseGuesses(
-                    hasOwnJson
-                            ? any.path("value")
-                            : any.objectNode().<ObjectNode>setAll(any).without("@type"),
-                    held,
-                    path);
-        }
-        if (type.getFile().getName().equals("google/protobuf/wrappers.proto")) {
-            refuseConversion(json, type.findFieldByNumber(1), path);
-        }
-        if (type.getFullName().equals("google.protobuf.Timestamp") && !json.isNull()) {
-            try {
-                DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(json.asText());
-            } catch (DateTimeParseException unreal) {
-                throw UnfitRecordException.at(path, "is no time that exists");
-            }
-        }
-        for (Map.Entry<String, JsonNode> given : fieldsIn(json, type)) {
-            String inner = UnfitRecordException.pathOf(path, given.getKey());
-            FieldDescriptor field = fieldNamed(given.getKey(), type).orElseThrow();
-            FieldDescriptor ofValues =
-                    field.isMapField() ? field.getMessageType().findFieldByNumber(2) : field;
-            for (JsonNode value : field.isRepeated() ? given.getValue() : List.of(given.getValue())) {
-                Descriptor message =
-                        ofValues.getType() == FieldDescriptor.Type.MESSAGE ? ofValues.getMessageType() : null;
-                if (value.isArray() && (message == null || !WITH_ANY_JSON.contains(message.getFullName()))) {
-                    throw UnfitRecordException.at(inner, "cannot have an array as a value");
-                } else if (message != null) {
-                    refuseGuesses(value, message, inner);
-                } else {
-                    refuseConversion(value, ofValues, inner);
-                }
-            }
-        }
-    }
-
-    private static void refuseConversion(JsonNode value, FieldDescriptor field, String path) {
-        boolean isText =
-                field.getType() == FieldDescriptor.Type.STRING || field.getType() == FieldDescriptor.Type.BYTES;
-        if (isText && (value.isNumber() || value.isBoolean())) {
-            throw UnfitRecordException.at(path, "has to be a string, but is " + value);
-        }
-        boolean hasFraction =
-                field.getType() == FieldDescriptor.Type.FLOAT || field.getType() == FieldDescriptor.Type.DOUBLE;
-        if (hasFraction && value.asText().matches("-0\\.?0*")) {
-            throw UnfitRecordException.at(path, "is a negative zero, which Protobuf's parser of JSON would store as 0");
-        }
-    }
-
-    /** Google's own messages have a JSON of their own, without their fields. */
-    private static Set<Map.Entry<String, JsonNode>> fieldsIn(JsonNode json, Descriptor type) {
-        return type.getFile().getPackage().equals("google.protobuf") ? Set.of() : json.properties();
-    }
-
-    private static Optional<FieldDescriptor> fieldNamed(String name, Descriptor type) {
-        return Optional.ofNullable(type.findFieldByName(name))
-                .or(() -> type.getFields().stream()
-                        .filter(each -> each.getJsonName().equals(name))
-                        .findFirst());
-    }
-
-    private void merge(JsonNode json, Message.Builder record) throws InvalidProtocolBufferException {
+    private DynamicMessage.Builder parse(JsonNode json, Descriptor type) throws InvalidProtocolBufferException {
+        DynamicMessage.Builder record = DynamicMessage.newBuilder(type);
         JsonFormat.parser().usingTypeRegistry(types).merge(json.toString(), record);
+        return record;
     }
 
-    /** The library does not say which field it has refused, so each is tried alone. */
-    private UnfitRecordException locate(
-            JsonNode json, Descriptor type, String path, InvalidProtocolBufferException cause) {
-        for (Map.Entry<String, JsonNode> given : fieldsIn(json, type)) {
-            String inner = UnfitRecordException.pathOf(path, given.getKey());
-            Optional<FieldDescriptor> field = fieldNamed(given.getKey(), type);
-            if (field.isEmpty()) {
-                return UnfitRecordException.at(inner, "is not in the schema");
-            }
-            Optional<InvalidProtocolBufferException> fault =
-                    faultOf(JsonNodeFactory.instance.objectNode().set(given.getKey(), given.getValue()), type);
-            if (fault.isPresent()) {
-                return locateIn(given.getValue(), field.get(), inner, fault.get());
-            }
+    /** The library ends at the first fault, and does not say where that is. Returns its path. */
+    private String locate(JsonNode json, Descriptor type, String path) {
+        if (ProtobufJsonCheck.hasOwnJson(type) || !json.isObject() || ++levelsSearched > LEVELS_SEARCHED_MAX) {
+            return path;
         }
-        return unfit(path, cause);
-    }
-
-    private UnfitRecordException locateIn(
-            JsonNode json, FieldDescriptor field, String path, InvalidProtocolBufferException cause) {
+        List<Map.Entry<String, JsonNode>> fields = List.copyOf(json.properties());
+        int unfit = firstUnfit(fields.size(), type, count -> {
+            ObjectNode first = NODES.objectNode();
+            fields.subList(0, count).forEach(each -> first.set(each.getKey(), each.getValue()));
+            return first;
+        });
+        if (unfit == fields.size()) {
+            return path;
+        }
+        String name = fields.get(unfit).getKey();
+        JsonNode value = fields.get(unfit).getValue();
+        String inner = UnfitRecordException.pathOf(path, name);
+        FieldDescriptor field = Objects.requireNonNull(check.fieldNamed(name, type));
         if (field.getType() != FieldDescriptor.Type.MESSAGE || field.isMapField()) {
-            return unfit(path, cause);
+            return inner;
         } else if (!field.isRepeated()) {
-            return locate(json, field.getMessageType(), path, cause);
+            return locate(value, field.getMessageType(), inner);
         }
-        for (int index = 0; json.isArray() && index < json.size(); index++) {
-            Optional<InvalidProtocolBufferException> fault = faultOf(json.get(index), field.getMessageType());
-            if (fault.isPresent()) {
-                return locate(json.get(index), field.getMessageType(), path + "[" + index + "]", fault.get());
+        List<JsonNode> items = value.isArray() ? value.valueStream().toList() : List.of();
+        int index = firstUnfit(
+                items.size(),
+                type,
+                count -> NODES.objectNode().set(name, NODES.arrayNode().addAll(items.subList(0, count))));
+        return index == items.size()
+                ? inner
+                : locate(items.get(index), field.getMessageType(), inner + "[" + index + "]");
+    }
+
+    /** A binary search among some parts, of which {@code first} makes a message. Returns their number if all fit. */
+    private int firstUnfit(int parts, Descriptor type, IntFunction<JsonNode> first) {
+        int fitting = 0;
+        for (int unfit = parts + 1; unfit - fitting > 1; ) {
+            int count = (fitting + unfit) / 2;
+            try {
+                parse(first.apply(count), type);
+                fitting = count;
+            } catch (InvalidProtocolBufferException refused) {
+                unfit = count;
             }
         }
-        return unfit(path, cause);
-    }
-
-    private Optional<InvalidProtocolBufferException> faultOf(JsonNode json, Descriptor type) {
-        try {
-            merge(json, DynamicMessage.newBuilder(type));
-            return Optional.empty();
-        } catch (InvalidProtocolBufferException unfit) {
-            return Optional.of(unfit);
-        }
-    }
-
-    private static UnfitRecordException unfit(String path, InvalidProtocolBufferException cause) {
-        return UnfitRecordException.at(
-                path, "does not fit: " + String.valueOf(cause.getMessage()).replaceFirst("\\.$", ""));
+        return fitting;
     }
 }

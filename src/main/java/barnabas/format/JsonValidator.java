@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.ExecutionConfig;
 import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
@@ -12,7 +13,10 @@ import com.networknt.schema.path.PathType;
 import com.networknt.schema.regex.RegularExpression;
 import com.networknt.schema.resource.InputStreamSource;
 import com.networknt.schema.resource.SchemaLoader;
+import com.networknt.schema.serialization.NodeReader;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -27,24 +31,48 @@ final class JsonValidator {
     /** Each failed branch of a combination keeps its errors. */
     private static final int STEPS_OF_ERROR = 20;
 
+    private static final int STEPS_OF_MATCH = 4;
+
+    /** At worst, RE2 tries each instruction of a pattern on each character. */
+    private static final int TRIES_PER_STEP = 25;
+
+    /** So many tries for each character are free, so that a long text can have a usual pattern. */
+    private static final int FREE_TRIES = 100;
+
+    private final JsonPatterns patterns = new JsonPatterns();
     private final Schema schema;
-    private final JsonDraft draft;
+
+    /** For the record that is being checked. */
+    private long steps;
 
     JsonValidator(JsonDocuments documents) {
-        JsonPatterns patterns = new JsonPatterns();
         documents.patterns().forEach(patterns::count);
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()
-                .regularExpressionFactory(pattern -> compile(patterns, pattern))
+                .regularExpressionFactory(this::compile)
                 .formatAssertionsEnabled(false)
                 .preloadSchema(false)
                 .pathType(PathType.JSON_PATH)
                 .locale(Locale.ENGLISH)
                 .build();
-        this.draft = JsonDraft.of(documents.root());
         this.schema = SchemaRegistry.withDefaultDialect(
                         SpecificationVersion.DRAFT_7,
-                        registry -> registry.schemaRegistryConfig(config).schemaLoader(new OnlyReferences(documents)))
-                .getSchema(JsonDraft.forValidator(documents.root()));
+                        registry -> registry.schemaRegistryConfig(config)
+                                .schemaLoader(new OnlyReferences(documents))
+                                .nodeReader(new ExactReader()))
+                .getSchema(JsonDraft.forValidator(documents.root()).toString());
+    }
+
+    /** The library's own reader rounds numbers, and its nodes for 1 and 1.0 differ. */
+    private static final class ExactReader implements NodeReader {
+        @Override
+        public JsonNode readTree(String text, InputFormat format) throws IOException {
+            return ExactJson.parse(text).tree();
+        }
+
+        @Override
+        public JsonNode readTree(InputStream text, InputFormat format) throws IOException {
+            return readTree(new String(text.readAllBytes(), StandardCharsets.UTF_8), format);
+        }
     }
 
     /** The library's own loader would also read the class path. */
@@ -69,23 +97,34 @@ final class JsonValidator {
     }
 
     /** Java's own patterns can take exponential time. */
-    private static RegularExpression compile(JsonPatterns patterns, String pattern) {
+    private RegularExpression compile(String pattern) {
         com.google.re2j.Pattern compiled = patterns.compileOnce(pattern);
-        return text -> compiled.matcher(text).find();
+        int instructions = JsonPatterns.instructions(pattern);
+        return text -> {
+            steps += STEPS_OF_MATCH + (long) text.length() * instructions / TRIES_PER_STEP;
+            // The library would log an exception, so the next keyword throws it.
+            return steps <= STEPS_MAX && compiled.matcher(text).find();
+        };
     }
 
-    void requireFit(JsonNode record) {
+    private void requireStepsLeft() {
+        if (steps > STEPS_MAX) {
+            throw new UnfitRecordException("checking it takes too many steps");
+        }
+    }
+
+    void requireFit(ExactJson record) {
+        steps = -(long) record.text().length() * FREE_TRIES / TRIES_PER_STEP;
         ExecutionContext context = new Counting(schema.createExecutionContext().getExecutionConfig());
-        schema.validate(context, draft.comparesNumbersByValue() ? JsonDraft.withPlainIntegers(record) : record);
+        schema.validate(context, record.tree());
+        requireStepsLeft();
         context.getErrors().stream().findFirst().ifPresent(error -> {
             String path = error.getInstanceLocation().toString().replaceFirst("^\\$\\.?", "");
             throw UnfitRecordException.at(path, "does not fit: " + error.getMessage());
         });
     }
 
-    private static final class Counting extends ExecutionContext {
-        private int steps;
-
+    private final class Counting extends ExecutionContext {
         Counting(ExecutionConfig config) {
             super(config);
         }
@@ -93,21 +132,18 @@ final class JsonValidator {
         /** The library calls this for each keyword that it evaluates. */
         @Override
         public void evaluationPathAddLast(String keyword) {
-            count(1);
+            steps++;
+            requireStepsLeft();
+            if (getEvaluationSchema().size() > DEPTH_MAX) {
+                throw new UnfitRecordException("checking it takes too many steps, or is nested too deep");
+            }
             super.evaluationPathAddLast(keyword);
         }
 
         @Override
         public void addError(com.networknt.schema.Error error) {
-            count(STEPS_OF_ERROR);
+            steps += STEPS_OF_ERROR;
             super.addError(error);
-        }
-
-        private void count(int more) {
-            steps += more;
-            if (steps > STEPS_MAX || getEvaluationSchema().size() > DEPTH_MAX) {
-                throw new UnfitRecordException("checking it takes too many steps, or is nested too deep");
-            }
         }
     }
 }

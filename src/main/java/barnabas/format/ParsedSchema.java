@@ -2,6 +2,7 @@ package barnabas.format;
 
 import barnabas.schema.Analysis;
 import barnabas.schema.Schema;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** A schema in one of the formats, with all that it refers to. Each method can throw a {@link barnabas.schema.SchemaRefusal}. */
@@ -10,13 +11,16 @@ sealed interface ParsedSchema permits AvroSchema, JsonSchema, ProtobufSchema {
     static ParsedSchema of(Analysis.Resolved resolved) {
         return switch (resolved.schema().type()) {
             case AVRO -> AvroSchema.parse(resolved);
-            case JSON -> JsonSchema.parse(resolved);
+            case JSON -> new JsonSchema(resolved);
             case PROTOBUF -> new ProtobufSchema(resolved);
         };
     }
 
-    /** Throws for what the format's specification forbids, and some clients could not parse. */
-    void requireValid();
+    /**
+     * Throws for what the format's specification forbids, and some clients could not parse. Returns a warning for each part
+     * that is valid, but with which Barnabas cannot write a record.
+     */
+    List<String> validate();
 
     /** Rule R11. */
     String canonicalText();

@@ -1,7 +1,6 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -117,9 +116,9 @@ final class ProtobufCodec implements RecordCodec {
     }
 
     @Override
-    public void encode(JsonNode json, @Nullable String message, OutputStream bytes) throws IOException {
+    public void encode(ExactJson json, @Nullable String message, OutputStream bytes) throws IOException {
         Descriptor type = message == null ? at(file.getMessageTypes(), 0) : named(message);
-        Message record = new JsonToProtobuf(types).convert(json, type);
+        Message record = new JsonToProtobuf(types).convert(json.tree(), type);
         writeIndexes(type, new DataOutputStream(bytes));
         record.writeTo(bytes);
     }

@@ -73,9 +73,6 @@ final class ProtobufFiles {
     private static final String META = "confluent/meta.proto";
     private static final Pattern META_OPTION = Pattern.compile("\\(\\.?confluent\\.\\w{1,10}_meta\\)");
 
-    /** No text of a schema has only these characters. */
-    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
-
     private final Map<String, FileDescriptor> linked = new HashMap<>(COMPILED);
     private final ProtobufLimits limits = new ProtobufLimits();
 
@@ -93,11 +90,6 @@ final class ProtobufFiles {
         }
     }
 
-    /** Rule R14: whether a client has sent a descriptor in place of a text. */
-    static boolean isDescriptor(String sent) {
-        return BASE64.matcher(sent).matches();
-    }
-
     /** A client's descriptor counts as its print, so that it cannot mean anything else than the text with the same id. */
     Linked link(String name, Schema schema) {
         if (schema.descriptor() != null) {
@@ -106,7 +98,9 @@ final class ProtobufFiles {
         String sent = schema.text();
         return link(
                 name,
-                isDescriptor(sent) ? ProtobufPrinter.print(build(name, decode(sent), new ProtobufLimits())) : sent);
+                Schema.isDescriptor(sent)
+                        ? ProtobufPrinter.print(build(name, decode(sent), new ProtobufLimits()))
+                        : sent);
     }
 
     private Linked link(String name, String text) {

@@ -14,7 +14,7 @@ final class ProtobufLimits {
     /** Each declaration keeps its full name, and each field that of its type. */
     private static final int NAME_CHARS_MAX = 512;
 
-    /** Wire compares the name of each message with all before it. */
+    /** Each message takes more memory than the other declarations. */
     private static final int BLOCKS_MAX = 10_000;
 
     /** Each word becomes an object on the heap. */

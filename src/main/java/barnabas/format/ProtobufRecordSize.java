@@ -15,11 +15,9 @@ import java.util.Map;
 
 /**
  * Walks through a Protobuf record BEFORE the library parses it (rule R21). Two bytes of a record can become hundreds on the
- * heap, and the library has no limit for an {@code Any} within an {@code Any}.
+ * heap, and the library has no limit for an {@code Any} within an {@code Any}. In proto2, it would also replace what is not UTF-8.
  */
 final class ProtobufRecordSize {
-    private static final String ANY = "google.protobuf.Any";
-
     /** About 8 MiB of the heap. */
     private static final int WEIGHT_MAX = 400_000;
 
@@ -43,7 +41,7 @@ final class ProtobufRecordSize {
         if (depth > JsonText.NESTING_MAX) {
             throw new UnfitRecordException(JsonOutput.TOO_DEEP);
         }
-        add(WEIGHT_OF_FIELD + type.toProto().getOneofDeclCount());
+        addMessage(type);
         CodedInputStream fields = message.newCodedInput();
         fields.enableAliasing(true);
         // The library merges the occurrences of a message, so the type of an Any and its value can come apart.
@@ -59,6 +57,10 @@ final class ProtobufRecordSize {
                 walk(field.getMessageType(), fields.readBytes(), depth + 1);
             } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
                 merged.merge(field, fields.readBytes(), this::concatenate);
+            } else if (field.getType() == FieldDescriptor.Type.STRING) {
+                if (!fields.readBytes().isValidUtf8()) {
+                    throw UnfitRecordException.at(field.getFullName(), "has a string that is not UTF-8");
+                }
             } else {
                 int bytes = fields.readBytes().size();
                 add(field.isPackable() ? bytes / bytesOfNumber(field) : 0);
@@ -67,15 +69,20 @@ final class ProtobufRecordSize {
         for (Map.Entry<FieldDescriptor, ByteString> inner : merged.entrySet()) {
             walk(inner.getKey().getMessageType(), inner.getValue(), depth + 1);
         }
-        if (type.getFullName().equals(ANY)) {
+        if (type.getFullName().equals(ProtobufFiles.ANY)) {
             Any any = Any.parseFrom(message);
             // Each level of Any gets its own copy of the bytes.
             add(message.size() / BYTES_PER_WEIGHT);
-            Descriptor held = any.getTypeUrl().isEmpty() ? null : types.getDescriptorForTypeUrl(any.getTypeUrl());
+            Descriptor held = ProtobufFiles.heldByAny(any.getTypeUrl(), types);
             if (held != null) {
                 walk(held, any.getValue(), depth + 1);
             }
         }
+    }
+
+    /** Each message has a slot for each of its oneofs. */
+    void addMessage(Descriptor type) {
+        add(WEIGHT_OF_FIELD + type.toProto().getOneofDeclCount());
     }
 
     private ByteString concatenate(ByteString first, ByteString second) {

@@ -3,6 +3,7 @@ package barnabas.format;
 import barnabas.schema.Analysis;
 import barnabas.schema.Schema;
 import java.util.Base64;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** A linked Protobuf file, from its text or from its descriptor (rule R14). */
@@ -19,11 +20,12 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public void requireValid() {
+    public List<String> validate() {
         linked.optionFault().ifPresent(fault -> {
             throw ProtobufFiles.invalid(fault);
         });
         ProtobufValidity.require(linked.file());
+        return List.of();
     }
 
     @Override
@@ -47,7 +49,7 @@ final class ProtobufSchema implements ParsedSchema {
     public Schema toStore(Schema sent, Analysis.Form form) {
         String source = resolved.schema().text();
         return sent.withForms(
-                ProtobufFiles.isDescriptor(source) ? canonicalText() : source,
+                Schema.isDescriptor(source) ? canonicalText() : source,
                 Base64.getEncoder().encodeToString(linked.file().toProto().toByteArray()));
     }
 

@@ -63,25 +63,35 @@ final class ProtobufText {
     /** Throws a {@link SchemaRefusal} that says what is wrong, and where. */
     static FileDescriptorProto parse(String text) {
         ProtobufLimits.requireParsable(text);
-        ProtoFileElement file;
+        FileDescriptorProto.Builder proto = FileDescriptorProto.newBuilder();
+        String syntax = "";
+        for (String piece : ProtobufTokens.inPieces(ProtobufTokens.forWire(text.replaceFirst("^\uFEFF", "")))) {
+            ProtoFileElement file = parseWithWire(syntax + piece);
+            new ProtobufText(file.getSyntax() == Syntax.PROTO_3).addFile(file, proto);
+            syntax = file.getSyntax() == Syntax.PROTO_3 ? "syntax='proto3';" : "syntax='proto2';";
+        }
+        return proto.build();
+    }
+
+    private static ProtoFileElement parseWithWire(String text) {
         try {
-            file = ProtoParser.Companion.parse(
-                    Location.get("the schema"), ProtobufTokens.forWire(text.replaceFirst("^\uFEFF", "")));
+            return ProtoParser.Companion.parse(Location.get("the schema"), text);
         } catch (RuntimeException invalid) {
             throw ProtobufFiles.invalid(String.valueOf(invalid.getMessage())
                     .replaceAll("the schema:(\\d+):(\\d+)", "line $1, column $2")
                     .replace("edition is not currently supported", ProtobufFiles.NO_EDITIONS));
         }
-        return new ProtobufText(file.getSyntax() == Syntax.PROTO_3).file(file);
     }
 
-    private FileDescriptorProto file(ProtoFileElement file) {
-        FileDescriptorProto.Builder proto = FileDescriptorProto.newBuilder();
+    private void addFile(ProtoFileElement file, FileDescriptorProto.Builder proto) {
         file.getImports().forEach(name -> proto.addDependency(ProtobufTokens.decoded(name)));
         if (isProto3) {
             proto.setSyntax("proto3");
         }
         if (file.getPackageName() != null) {
+            if (proto.hasPackage()) {
+                throw ProtobufFiles.invalid("it has two packages");
+            }
             proto.setPackage(file.getPackageName());
         }
         file.getPublicImports()
@@ -99,7 +109,7 @@ final class ProtobufText {
         }
         proto.addAllExtension(extensions(file.getExtendDeclarations()));
         file.getServices().forEach(service -> proto.addService(service(service)));
-        return WrittenOptions.addTo(proto, file.getOptions()).build();
+        WrittenOptions.addTo(proto, file.getOptions());
     }
 
     private DescriptorProto message(MessageElement message) {

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.TextFormat;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +15,8 @@ import java.util.stream.Collectors;
 
 /** Splits the text of a Protobuf file into words, strings, comments and single characters. */
 final class ProtobufTokens {
+    private static final int BLOCKS_PER_PIECE = 500;
+
     private static final Pattern OCTAL = Pattern.compile("-?0[0-7]+");
 
     /** An escaped backslash is matched too, so that it cannot begin another escape. */
@@ -42,6 +46,30 @@ final class ProtobufTokens {
             at = end;
         }
         return rewritten.toString();
+    }
+
+    /**
+     * Cuts a file between its top-level declarations, because Wire compares the name of each with all before it. Each piece
+     * begins with empty lines, so that an error names the right line.
+     */
+    static List<String> inPieces(String text) {
+        List<String> pieces = new ArrayList<>();
+        String before = "";
+        int begin = 0;
+        int depth = 0;
+        int blocks = 0;
+        for (int at = 0; at < text.length(); at = endOf(text, at)) {
+            depth += text.charAt(at) == '{' ? 1 : text.charAt(at) == '}' ? -1 : 0;
+            if (depth == 0 && text.charAt(at) == '}' && ++blocks % BLOCKS_PER_PIECE == 0) {
+                String piece = text.substring(begin, at + 1);
+                pieces.add(before + piece);
+                before += "\n".repeat((int)
+                        piece.chars().filter(character -> character == '\n').count());
+                begin = at + 1;
+            }
+        }
+        pieces.add(before + text.substring(begin));
+        return pieces;
     }
 
     private static String inBytes(MatchResult escape) {

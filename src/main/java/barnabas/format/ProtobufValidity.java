@@ -8,7 +8,11 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Finds what {@code protoc} refuses although Java's library links it. Clients in other languages could not load such a schema. */
 final class ProtobufValidity {
@@ -33,20 +37,30 @@ final class ProtobufValidity {
         for (Descriptor message : ProtobufFiles.messagesOf(file)) {
             requireValid(message.getEnumTypes());
             message.getFields().forEach(ProtobufValidity::requireValid);
+            requireNoneReserved(message);
         }
     }
 
+    /** The library's own checks search all that is reserved for each field. */
+    private static void requireNoneReserved(Descriptor message) {
+        NavigableMap<Integer, FieldDescriptor> byNumber = new TreeMap<>();
+        message.getFields().forEach(field -> byNumber.put(field.getNumber(), field));
+        Stream<FieldDescriptor> withNumber = message.toProto().getReservedRangeList().stream()
+                .flatMap(range -> Stream.ofNullable(byNumber.ceilingEntry(range.getStart()))
+                        .filter(next -> next.getKey() < range.getEnd())
+                        .map(Map.Entry::getValue));
+        Stream<FieldDescriptor> withName = message.toProto().getReservedNameList().stream()
+                .flatMap(name -> Stream.ofNullable(message.findFieldByName(name)));
+        Stream.concat(withNumber, withName)
+                .forEach(field -> refuseIf(true, field, "has a number or a name that is reserved"));
+    }
+
     private static void requireValid(FieldDescriptor field) {
-        Descriptor message = field.getContainingType();
         int number = field.getNumber();
         refuseIf(
                 number > NUMBER_MAX || (number >= FIRST_INTERNAL && number <= LAST_INTERNAL),
                 field,
                 "has a number that Protobuf does not allow");
-        refuseIf(
-                message.isReservedNumber(number) || message.isReservedName(field.getName()),
-                field,
-                "has a number or a name that is reserved");
         refuseIf(
                 field.hasDefaultValue() && ProtobufPrinter.isProto3(field.getFile()),
                 field,

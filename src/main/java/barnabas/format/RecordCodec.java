@@ -1,7 +1,6 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -26,5 +25,5 @@ interface RecordCodec {
      *
      * @param message for Protobuf the name of the message, or null for the first one
      */
-    void encode(JsonNode json, @Nullable String message, OutputStream bytes) throws IOException;
+    void encode(ExactJson json, @Nullable String message, OutputStream bytes) throws IOException;
 }

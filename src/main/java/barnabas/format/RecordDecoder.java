@@ -1,7 +1,5 @@
 package barnabas.format;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import barnabas.schema.Analysis;
 import barnabas.schema.SchemaId;
 import barnabas.schema.SchemaRefusal;
@@ -79,9 +77,7 @@ public final class RecordDecoder {
             JsonGenerator json = JsonOutput.generator(output);
             schema.codec().decode(prefix.indexes(), prefix.payload(), json);
             json.close();
-            // JSON can spell half of a surrogate pair, which no output could carry.
-            return new DecodedRecord.Part(
-                    prefix.id(), new String(output.toString().getBytes(UTF_8), UTF_8), null);
+            return new DecodedRecord.Part(prefix.id(), output.toString(), null);
         } catch (IOException | RuntimeException unfit) {
             // The libraries report damaged records with many kinds of exceptions.
             return new DecodedRecord.Part(

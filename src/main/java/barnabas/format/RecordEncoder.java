@@ -1,10 +1,12 @@
 package barnabas.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import barnabas.schema.SchemaError;
 import barnabas.schema.SchemaType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes keys or values from JSON, with the latest schema of a subject, as Confluent's serializers do. Used by one thread at a time. */
@@ -35,10 +37,13 @@ public final class RecordEncoder {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             bytes.write(SchemaPrefix.withId(id));
-            codec.encode(JsonText.parseRecord(json), message, bytes);
+            String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(json)).toString();
+            codec.encode(
+                    ExactJson.parse(text.startsWith("\uFEFF") ? text.substring(1) : text)
+                            .requireUnicode(),
+                    message,
+                    bytes);
             return bytes.toByteArray();
-        } catch (CharacterCodingException noText) {
-            throw new UnfitRecordException("it is not UTF-8");
         } catch (IOException | RuntimeException unfit) {
             throw UnfitRecordException.of(unfit);
         }

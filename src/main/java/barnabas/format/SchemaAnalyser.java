@@ -42,10 +42,10 @@ public final class SchemaAnalyser {
         Analysis.Comparison comparison = analysis.comparison();
         Integer sameAs = new Lookalikes(sent, parsed).findSame(analysis.lookalikes());
         if (sameAs != null || comparison == null || comparison.accepted().contains(digests.canonical())) {
-            return new Analysis.Result(stored, digests, List.of(), sameAs);
+            return new Analysis.Result(stored, digests, List.of(), List.of(), sameAs);
         }
-        parsed.requireValid();
-        return new Analysis.Result(stored, digests, incompatibilities(sent.type(), parsed, comparison), null);
+        List<String> warnings = parsed.validate();
+        return new Analysis.Result(stored, digests, incompatibilities(sent.type(), parsed, comparison), warnings, null);
     }
 
     private static String normalDigest(Schema sent, ParsedSchema parsed) {

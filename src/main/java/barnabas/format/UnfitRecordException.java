@@ -1,8 +1,10 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.nio.BufferUnderflowException;
+import java.nio.charset.CharacterCodingException;
 import java.util.Objects;
 
 /** A key or a value does not fit its schema, or is beyond a limit. The message is the end of a sentence, and names the field. */
@@ -20,6 +22,8 @@ public final class UnfitRecordException extends RuntimeException {
     static UnfitRecordException of(Exception failure) {
         if (failure instanceof UnfitRecordException unfit) {
             return unfit;
+        } else if (failure instanceof CharacterCodingException) {
+            return new UnfitRecordException("it is not UTF-8");
         } else if (failure instanceof BufferUnderflowException) {
             return new UnfitRecordException(RecordCodec.TOO_SHORT);
         } else if (failure instanceof StreamConstraintsException beyondLimit) {
@@ -34,6 +38,22 @@ public final class UnfitRecordException extends RuntimeException {
     /** @param path such as {@code lines[2].amount}, or empty for the whole record */
     static UnfitRecordException at(String path, String fault) {
         return new UnfitRecordException((path.isEmpty() ? "the record " : "the field '" + path + "' ") + fault);
+    }
+
+    /** For the value that a parser or a generator of JSON has reached. */
+    static UnfitRecordException at(JsonStreamContext place, String fault) {
+        return at(pathOf(place), fault);
+    }
+
+    private static String pathOf(JsonStreamContext place) {
+        if (place.inRoot()) {
+            return "";
+        }
+        String outer = pathOf(place.getParent());
+        if (place.inArray()) {
+            return outer + "[" + place.getCurrentIndex() + "]";
+        }
+        return place.hasCurrentName() ? pathOf(outer, place.getCurrentName()) : outer;
     }
 
     static String pathOf(String outer, String field) {

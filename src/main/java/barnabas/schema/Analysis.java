@@ -65,11 +65,13 @@ public record Analysis(Resolved schema, Form form, @Nullable Comparison comparis
     /**
      * The schema in the wanted form. Each incompatibility is a sentence that names the field and the version.
      *
+     * @param warnings sentences on the parts with which Barnabas cannot write a record
      * @param sameAs the number of the lookalike that has this schema; null if none has
      */
     public record Result(
             Schema schema,
             Digests digests,
             List<String> incompatibilities,
+            List<String> warnings,
             @Nullable Integer sameAs) {}
 }

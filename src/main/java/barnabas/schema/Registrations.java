@@ -130,7 +130,7 @@ final class Registrations {
     private Optional<Registered> alreadyRegistered(Register request, Digests digests) {
         return recognition
                 .find(request.subject(), digests, Visibility.LIVE, normalizes(request))
-                .map(version -> new Registered(version, schemaOf(version), false));
+                .map(version -> Registered.before(version, schemaOf(version)));
     }
 
     private boolean normalizes(Register request) {
@@ -143,7 +143,7 @@ final class Registrations {
                 ? alreadyRegistered(request)
                 : alreadyRegistered(request, analysed.digests())
                         .or(() -> sameAs(subject, analysed, Visibility.LIVE)
-                                .map(version -> new Registered(version, schemaOf(version), false)));
+                                .map(version -> Registered.before(version, schemaOf(version))));
         if (known.isPresent()) {
             return new Respond(known.get());
         }
@@ -163,7 +163,7 @@ final class Registrations {
         StoredSchema stored = state.withDigest(analysed.digests().canonical())
                 .orElseGet(() -> new StoredSchema(
                         successor(ids.lastTaken(state), "id"), analysed.schema(), analysed.digests(), false));
-        return add(subject, nextNumber(subject), stored);
+        return add(subject, nextNumber(subject), stored, analysed.warnings());
     }
 
     private void requireMayAdd(Register request) {
@@ -221,7 +221,7 @@ final class Registrations {
                     ? new Respond(response)
                     : new Store(List.of(new SchemaRecord.OfSchema(imported.id(), imported)), response);
         }
-        return add(request.subject(), number == null ? nextNumber(request.subject()) : number, imported);
+        return add(request.subject(), number == null ? nextNumber(request.subject()) : number, imported, List.of());
     }
 
     private Registered importedBefore(Version version, int id) {
@@ -229,10 +229,10 @@ final class Registrations {
             throw SchemaError.FORBIDDEN_BY_MODE.because(
                     "The registry has " + version.key().describe() + " already, with the id " + version.id() + ".");
         }
-        return new Registered(version, schemaOf(version), false);
+        return Registered.before(version, schemaOf(version));
     }
 
-    private Store add(String subject, int number, StoredSchema stored) {
+    private Store add(String subject, int number, StoredSchema stored, List<String> warnings) {
         boolean isNewSchema = state.schema(stored.id()) == null;
         capacity.requireRoomForVersion(
                 SchemaState.bytesOfEntry(subject) + (isNewSchema ? SchemaState.bytesOf(stored.schema()) : 0));
@@ -245,7 +245,7 @@ final class Registrations {
         }
         Version version = new Version(subject, number, stored.id(), false);
         records.add(SchemaRecord.OfVersion.of(version));
-        return new Store(records, new Registered(version, stored.schema(), true));
+        return new Store(records, new Registered(version, stored.schema(), true, warnings));
     }
 
     /** Rule R10: the number of a soft-deleted version is not used again. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +34,20 @@ public record Schema(
 
     private static final int DIGEST_BYTES = 16;
 
+    /** No text of a schema has only these characters. */
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
+
     public Schema {
         references = List.copyOf(references);
     }
 
     public Schema(SchemaType type, String text, List<SchemaReference> references, @Nullable String metadata) {
         this(type, text, references, metadata, null);
+    }
+
+    /** Rule R14: whether a client has sent a descriptor of Protobuf in place of a text. */
+    public static boolean isDescriptor(String sent) {
+        return BASE64.matcher(sent).matches();
     }
 
     public Schema withForms(String otherText, String otherDescriptor) {

@@ -1,5 +1,6 @@
 package barnabas.schema;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
@@ -42,8 +43,25 @@ public sealed interface SchemaResponse {
     /** Has one sentence for each incompatibility, and none if the schema is compatible. */
     record Checked(List<String> incompatibilities) implements SchemaResponse {}
 
-    /** The version that has the schema. It is not {@code added} if the subject had it before. */
-    record Registered(Version version, Schema schema, boolean added) implements SchemaResponse {}
+    /**
+     * The version that has the schema. It is not {@code added} if the subject had it before.
+     *
+     * @param warnings those of {@link Analysis.Result}, for a version that a client has just added
+     */
+    record Registered(
+            Version version,
+            Schema schema,
+            boolean added,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings)
+            implements SchemaResponse {
+        public Registered {
+            warnings = warnings == null ? List.of() : warnings;
+        }
+
+        static Registered before(Version version, Schema schema) {
+            return new Registered(version, schema, false, List.of());
+        }
+    }
 
     /** The numbers of the deleted versions. */
     record Deleted(List<Integer> versions) implements SchemaResponse {}

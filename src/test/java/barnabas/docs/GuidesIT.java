@@ -55,7 +55,9 @@ class GuidesIT {
                 "BARNABAS_BOOTSTRAP", BROKER.bootstrap(),
                 "BARNABAS_SCHEMAS", BROKER.schemaRegistry().toString(),
                 "NODE_PATH", clients.resolve("node_modules").toString(),
-                "PATH", clients.resolve("bin") + ":" + System.getenv("PATH"));
+                "PATH",
+                        Program.install("python").resolve("bin") + ":" + clients.resolve("bin") + ":"
+                                + System.getenv("PATH"));
 
         follow(Page.at("docs/guides/schemas.md"), new Shell(folder, variables));
     }

@@ -11,6 +11,7 @@ import barnabas.schema.SchemaRefusal;
 import barnabas.schema.SchemaType;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -283,5 +284,19 @@ class JsonSchemaTest {
 
         assertThat(analyse(withLength.apply(3), withLength.apply(10)).incompatibilities())
                 .hasSize(1);
+    }
+
+    /** People give each value of an enum a title in this way. */
+    @Test
+    void aChoiceOfManyConstantsCanGainOne() {
+        IntFunction<Schema> countries = count -> Schemas.of(
+                SchemaType.JSON,
+                "{'type':'string','oneOf':[" + LargeSchemas.repeated(count, "{'const':'c@','title':'Country @'}", ",")
+                        + "]}");
+
+        assertThat(Schemas.whyCannotRead(countries.apply(251), countries.apply(250)))
+                .isEmpty();
+        assertThat(Schemas.whyCannotRead(countries.apply(250), countries.apply(251)))
+                .isNotEmpty();
     }
 }

@@ -306,4 +306,24 @@ class ProtobufSchemaTest {
         assertThatThrownBy(() -> register("syntax = 'proto3'; enum A { NONE = 0; } enum B { NONE = 0; }"))
                 .hasMessageContaining("another enum in the same scope");
     }
+
+    /** Wire gets such a file in pieces. */
+    @Test
+    void aFileWithManyMessagesIsOneFile() {
+        String many = LargeSchemas.repeated(1200, "message M@ { M1200 last = 1; }", "\n");
+
+        String printed = Schemas.analyse(Schemas.alone(Schemas.proto3(many + " option java_package = 'late';")))
+                .schema()
+                .descriptor();
+
+        assertThat(ProtobufText.parse(Schemas.proto3(many).text()).getMessageTypeList())
+                .hasSize(1200);
+        assertThat(new String(Base64.getDecoder().decode(printed), UTF_8)).contains("late", ".shop.M1200");
+        assertThatThrownBy(() -> Schemas.analyse(Schemas.alone(Schemas.proto3(many + "\nmessage {"))))
+                .hasMessageContaining("line 1201");
+        assertThatThrownBy(() -> Schemas.analyse(Schemas.alone(Schemas.proto3(many + " message M1 {}"))))
+                .hasMessageContaining("already defined");
+        assertThatThrownBy(() -> Schemas.analyse(Schemas.alone(Schemas.proto3(many + " package other;"))))
+                .hasMessageContaining("two packages");
+    }
 }

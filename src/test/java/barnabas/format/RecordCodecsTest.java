@@ -117,14 +117,16 @@ class RecordCodecsTest {
             3 | {'id':1e99999999}                       | an exponent beyond 1000
             1 | {'id':1,'note':'\\ud800'}               | half of a Unicode surrogate pair
             2 | {'at':'2026-02-31T00:00:00Z'}           | the field 'at'
-            2 | {'lines':[{'count':[1]}]}               | the field 'lines.count' cannot have an array
+            2 | {'lines':[{'count':[1]}]}               | the field 'lines[0].count' cannot have an array
             1 | {'id':1,'day':'yesterday'}              | the field 'day' has to be a date such as
             1 | {'id':1,'id':2}                         | Duplicate field 'id'
             1 | {'id':                                  | it is not JSON
             1 | " "                                     | it is empty
-            2 | {'lines':[{},{'count':'many'}]}         | the field 'lines[1].count' does not fit
+            2 | {'lines':[{},{'count':'many'}]}         | the field 'lines[1].count' has to be a number
+            2 | {'lines':[{},{},{'count':1.5},{}]}      | the field 'lines[2].count' does not fit
+            2 | {'lines':[{'count':'1e999999999'}]}     | the field 'lines[0].count' has to be a number
             2 | {'next':{'colour':1}}                   | the field 'next.colour' is not in the schema
-            2 | {'at':'noon'}                           | the field 'at' does not fit
+            2 | {'at':'noon'}                           | the field 'at' is no time that exists
             2 | []                                      | the record does not fit
             3 | {}                                      | required property 'id' not found
             3 | {'id':1,'colour':1}                     | 'colour'
@@ -406,7 +408,8 @@ class RecordCodecsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {'name':5}                                                               | 'name' has to be a string
             {'nick':true}                                                            | 'nick' has to be a string
-            {'ratio':-0.0}                                                           | 'ratio' is a negative zero
+            {'ratio':1e-400}                                                         | 'ratio' is too large or too small
+            {'took':'1.0000000001s'}                                                 | 'took' has to be a duration
             {'more':{'@type':'x/shop.R','at':'2026-02-30T00:00:00Z'}}                | 'more.at' is no time that exists
             {'more':{'@type':'x/google.protobuf.Timestamp','value':'2026-02-30T00:00:00Z'}} | 'more' is no time that exists
             """)
@@ -414,7 +417,8 @@ class RecordCodecsTest {
         int id = schemas.add(
                 proto3(
                         "import 'google/protobuf/any.proto'; import 'google/protobuf/timestamp.proto'; import 'google/protobuf/wrappers.proto';"
-                                + " message R { string name = 1; google.protobuf.StringValue nick = 2; double ratio = 3; google.protobuf.Any more = 4; google.protobuf.Timestamp at = 5; }"));
+                                + " import 'google/protobuf/duration.proto';"
+                                + " message R { string name = 1; google.protobuf.StringValue nick = 2; double ratio = 3; google.protobuf.Any more = 4; google.protobuf.Timestamp at = 5; google.protobuf.Duration took = 6; }"));
 
         assertThatThrownBy(() -> schemas.encode(id, record)).hasMessageContaining(fault);
     }
@@ -479,5 +483,69 @@ class RecordCodecsTest {
         assertThatThrownBy(() -> schemas.encode(counts, "'a'")).hasMessageContaining("too large");
         assertThatThrownBy(() -> schemas.encode(letters, "'a'"))
                 .hasMessageContaining("more than 50000 characters together");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-0", "-0.0", "-0e3"})
+    void aNegativeZeroKeepsItsSignInEachFormat(String zero) {
+        assertThat(roundTrip(schemas.add(Schemas.of(SchemaType.AVRO, "'float'")), zero))
+                .isEqualTo("-0.0");
+        assertThat(roundTrip(schemas.add(Schemas.of(SchemaType.JSON, "{'type':'number'}")), zero))
+                .isEqualTo(zero);
+        assertThat(roundTrip(
+                        schemas.add(proto3("message R { double a = 1; float b = 2; }")),
+                        "{'a':" + zero + ",'b':'" + zero + "'}"))
+                .isEqualTo("{'a':-0.0,'b':-0.0}");
+    }
+
+    @Test
+    void aNumberThatWouldBecomeZeroIsRefused() {
+        int id = schemas.add(Schemas.of(SchemaType.AVRO, "{'type':'map','values':'float'}"));
+
+        assertThatThrownBy(() -> schemas.encode(id, "{'a':1e-60}"))
+                .hasMessageContaining("'a' has to be of the type float");
+    }
+
+    @Test
+    void bytesThatALibraryWouldReplaceAreNotDecoded() {
+        int proto2 = schemas.add(Schemas.of(SchemaType.PROTOBUF, "message R { optional string name = 1; }"));
+        int json = schemas.add(Schemas.of(SchemaType.JSON, "{}"));
+        int flags = schemas.add(Schemas.of(SchemaType.AVRO, "{'type':'map','values':'boolean'}"));
+
+        assertThat(schemas.decode(withPrefix(proto2, new byte[] {0, 10, 1, -4})).failure())
+                .contains("'R.name' has a string that is not UTF-8");
+        assertThat(schemas.decode(withPrefix(json, new byte[] {'"', -4, '"'})).failure())
+                .contains("it is not UTF-8");
+        assertThat(schemas.decode(withPrefix(json, "{\"a\":[1,\"\\ud800\"]}".getBytes(UTF_8)))
+                        .failure())
+                .contains("'a[1]' has half of a Unicode surrogate pair");
+        assertThat(schemas.decode(withPrefix(flags, new byte[] {2, 2, 'a', 2, 0}))
+                        .failure())
+                .contains("'a' has a boolean that is neither 0 nor 1");
+    }
+
+    @Test
+    void aReferencedDocumentOfDraft4ComparesNumbersByTheirExactValues() {
+        String draft = "'$schema':'http://json-schema.org/draft-04/schema#',";
+        int listed = schemas.add(
+                Schemas.of(SchemaType.JSON, "{" + draft + "'enum':[{'a':1.0},{'a':0.30000000000000000001}]}"));
+        int id = schemas.add(Schemas.of(SchemaType.JSON, "{" + draft + "'uniqueItems':true,'items':{'$ref':'a.json'}}")
+                .withReferences(List.of(new SchemaReference("a.json", String.valueOf(listed), 1))));
+
+        assertThat(roundTrip(id, "[{'a':1},{'a':0.30000000000000000001}]"))
+                .isEqualTo("[{'a':1},{'a':0.30000000000000000001}]");
+        assertThatThrownBy(() -> schemas.encode(id, "[{'a':0.3}]")).hasMessageContaining("enumeration");
+        assertThatThrownBy(() -> schemas.encode(id, "[{'a':1},{'a':1.0}]")).hasMessageContaining("unique");
+    }
+
+    @Test
+    void matchingCountsAsStepsAlsoWhereAFailedMatchWouldFit() {
+        int slow = schemas.add(Schemas.of(SchemaType.JSON, "{'not':{'pattern':'" + ".{0,1000}".repeat(9) + "b'}}"));
+        int usual = schemas.add(
+                Schemas.of(SchemaType.JSON, "{'pattern':'^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==)?$'}"));
+        String text = "'" + "a".repeat(1_000_000) + "'";
+
+        assertThatThrownBy(() -> schemas.encode(slow, text)).hasMessageContaining("too many steps");
+        assertThat(schemas.encode(usual, text)).hasSize(5 + text.length());
     }
 }

@@ -65,7 +65,18 @@ final class SchemaGenerator {
 
     private String avroType(String name, int depth) {
         String simple = pick(name + "s", "'int'", "'long'", "'float'", "'double'", "'string'", "'bytes'");
-        return switch (depth > 1 ? "" : pick(name, "", "", "record", "array", "map", "enum", "fixed")) {
+        return switch (depth > 1
+                ? ""
+                : pick(name, "", "", "logical", "logical", "record", "array", "map", "enum", "fixed")) {
+            case "logical" ->
+                pick(
+                        name + "l",
+                        "{'type':'long','logicalType':'timestamp-millis'}",
+                        "{'type':'long','logicalType':'timestamp-micros'}",
+                        "{'type':'int','logicalType':'date'}",
+                        "{'type':'bytes','logicalType':'decimal','precision':200,'scale':2}",
+                        "{'type':'bytes','logicalType':'decimal','precision':300,'scale':2}",
+                        "{'type':'bytes','logicalType':'decimal','precision':200,'scale':4}");
             case "record" -> avroRecord(name, depth + 1);
             case "array" -> "{'type':'array','items':" + avroType(name + "i", depth + 1) + "}";
             case "map" -> "{'type':'map','values':" + avroType(name + "v", depth + 1) + "}";
@@ -183,7 +194,15 @@ final class SchemaGenerator {
                                 ",'enum':['a','bb']")
                         + "}";
             default ->
-                pick(place + "o", "{}", "{'type':'null'}", "{'enum':[1,'a',null]}", "{'const':1}", "{'minimum':2}");
+                pick(
+                        place + "o",
+                        "{}",
+                        "{'type':'null'}",
+                        "{'enum':[1,'a',null]}",
+                        "{'const':1}",
+                        "{'const':1.0}",
+                        "{'const':'a'}",
+                        "{'minimum':2}");
         };
     }
 

@@ -317,7 +317,7 @@ class RegistryTest {
         assertAnswered(new SetMode(SubjectSettings.GLOBAL, Mode.IMPORT, false, 0));
 
         assertThat(registry.ask(new Import("a", schema(text), 70, 4)))
-                .isEqualTo(new Registered(new Version("a", 4, 70, false), schema(text), true));
+                .isEqualTo(new Registered(new Version("a", 4, 70, false), schema(text), true, List.of()));
         assertAnswered(new Import("a", schema(text), 70, 4));
         assertAnswered(new Import("b", schema(text), 50, 1));
         assertThat(((VersionPage) registry.ask(new ListWithEqualSchema(50, VersionKey.START))).versions())

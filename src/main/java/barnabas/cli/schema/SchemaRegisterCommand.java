@@ -4,8 +4,6 @@ import barnabas.cli.common.FormatOption;
 import barnabas.cli.common.Subcommand;
 import barnabas.cli.common.Terminal;
 import barnabas.events.Printable;
-import barnabas.format.UnusablePatterns;
-import barnabas.schema.SchemaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Map;
@@ -59,12 +57,8 @@ final class SchemaRegisterCommand extends Subcommand {
                 result,
                 () -> schema.file() + " is version " + result.version() + " of " + result.subject() + ", with the id "
                         + result.id() + ".\n"));
-        if (body.get("schemaType") == SchemaType.JSON) {
-            UnusablePatterns.of(String.valueOf(body.get("schema")))
-                    .forEach(fault -> terminal.err()
-                            .println("barnabas: " + Printable.of(fault)
-                                    + " The commands and the console cannot write a value that it has to check."));
-        }
+        answer.path("warnings")
+                .forEach(warning -> terminal.err().println("barnabas: " + Printable.of(warning.asText())));
         return 0;
     }
 }

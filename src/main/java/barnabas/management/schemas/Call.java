@@ -85,10 +85,11 @@ record Call(HttpRequest request, Map<String, String> arguments, RequestBody body
         return parameter(name).filter("true"::equalsIgnoreCase).isPresent();
     }
 
-    /** Rule R14: the schema's text, or the descriptor of a Protobuf schema if the client asks for that. */
+    /** Rule R14: the schema's text, or the descriptor of a Protobuf schema if the client asks for that, or has sent one. */
     String formOf(Schema schema) {
-        boolean wantsDescriptor =
-                parameter("format").filter("serialized"::equalsIgnoreCase).isPresent();
+        boolean wantsDescriptor = parameter("format")
+                .map("serialized"::equalsIgnoreCase)
+                .orElseGet(() -> Schema.isDescriptor(body.json().path("schema").asText()));
         return wantsDescriptor && schema.descriptor() != null ? schema.descriptor() : schema.text();
     }
 

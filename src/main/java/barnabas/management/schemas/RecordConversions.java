@@ -21,6 +21,9 @@ public record RecordConversions(RegistryApi registry) {
                     RecordDecoder.Limits.DEFAULT.jsonChars(),
                     Runtime.getRuntime().maxMemory() / 256));
 
+    /** The check of one record against a JSON Schema can take a quarter of the smallest heap, for about a second. */
+    private static final Object ONE_ENCODING = new Object();
+
     /** Use it on threads that may block. */
     public RecordDecoder decoderFor(HttpRequest request) {
         return new RecordDecoder(visibleTo(request), LIMITS, System::nanoTime);
@@ -35,7 +38,10 @@ public record RecordConversions(RegistryApi registry) {
      */
     public byte[] encode(HttpRequest request, String part, byte[] json, String subject, @Nullable String message) {
         try {
-            return new RecordEncoder(visibleTo(request), subject, message, LIMITS).encode(json);
+            RecordEncoder encoder = new RecordEncoder(visibleTo(request), subject, message, LIMITS);
+            synchronized (ONE_ENCODING) {
+                return encoder.encode(json);
+            }
         } catch (SchemaRefusal refusal) {
             throw new Refusal(
                     StatusCodes.get(refusal.error().status()), String.valueOf(refusal.getMessage()), part + "Subject");

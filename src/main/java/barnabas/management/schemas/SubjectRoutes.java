@@ -131,8 +131,10 @@ record SubjectRoutes(RegistryApi registry, SchemaCache cache, Changes changes) {
                     new Import(subject, schema, id, call.body().positive("version", SchemaError.INVALID_VERSION));
             registered = changes.make(call, subject, request, Registered.class, SubjectRoutes::details);
         }
-        return registered.thenApply(
-                answer -> RegistryJson.ok(RegistryJson.version(call, answer.version(), answer.schema())));
+        return registered.thenApply(answer -> {
+            ObjectNode json = RegistryJson.version(call, answer.version(), answer.schema());
+            return RegistryJson.ok(answer.warnings().isEmpty() ? json : json.putPOJO("warnings", answer.warnings()));
+        });
     }
 
     private static Map<String, ?> details(Registered answer) {

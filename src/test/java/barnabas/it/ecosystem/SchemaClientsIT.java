@@ -35,6 +35,7 @@ class SchemaClientsIT {
     void threeLanguagesExchangeRecordsWhileABrokerIsKilled() throws Exception {
         Program.install("flink-avro");
         Program.install("schema-clients");
+        Program.install("python");
         try (BarnabasCluster cluster = BarnabasCluster.start(3)) {
             List.of("orders", "copies", "bills").forEach(topic -> cluster.createTopic(topic, 3));
             new RegistryHttp(cluster.brokers().get(0).schemaRegistry())
@@ -67,7 +68,10 @@ class SchemaClientsIT {
     private Program start(String interpreter, String script, String... arguments) throws Exception {
         Path installed = Program.install("schema-clients");
         List<String> command = new ArrayList<>(List.of(
-                installed.resolve("bin").resolve(interpreter).toString(),
+                (interpreter.equals("node") ? installed : Program.install("python"))
+                        .resolve("bin")
+                        .resolve(interpreter)
+                        .toString(),
                 Program.SOURCES.resolve("clients").resolve(script).toString()));
         command.addAll(List.of(arguments));
         return Program.start(

@@ -82,7 +82,7 @@ class SchemaFormatsIT {
     }
 
     private List<String> run(String name, String... arguments) throws Exception {
-        Path installed = Program.install("schema-clients");
+        Path installed = Program.install(name.equals("node") ? "schema-clients" : "python");
         List<String> command = Stream.concat(
                         Stream.of(installed.resolve("bin").resolve(name).toString()), Stream.of(arguments))
                 .toList();

@@ -214,6 +214,13 @@ class ReadableRecordsTest {
                         .path("id")
                         .asInt())
                 .isEqualTo(id);
+        // Python keeps the response of a registration, and its deserializer then expects a descriptor.
+        assertThat(List.of("/subjects/forms-value/versions", "/subjects/forms-value"))
+                .map(path -> registry.post(path, order(descriptor))
+                        .ok()
+                        .path("schema")
+                        .asText())
+                .containsOnly(descriptor);
         String normal = registry.post("/subjects/normal/versions?normalize=true", order(ORDER.replace("Order", "Bill")))
                 .ok()
                 .path("schema")
@@ -228,5 +235,16 @@ class ReadableRecordsTest {
                         .get("/subjects/forms-value/versions/1/schema?format=serialized")
                         .text())
                 .isEqualTo(descriptor);
+    }
+
+    @Test
+    void aRegistrationNamesThePatternsWithWhichBarnabasCannotWrite() {
+        String schema = "{\"allOf\":[{\"pattern\":\"^a\"},{\"pattern\":\"^(?=a)\"}]}";
+
+        JsonNode answer = registry.post(
+                        "/subjects/ahead/versions", RegistryHttp.body(schema, Map.of("schemaType", "JSON")))
+                .ok();
+
+        assertThat(answer.path("warnings")).singleElement().asString().contains("'^(?=a)' cannot be used");
     }
 }
