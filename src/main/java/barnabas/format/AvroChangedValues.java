@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.avro.LogicalType;
@@ -33,7 +32,7 @@ final class AvroChangedValues {
         if (written.isUnion()) {
             written.getTypes().forEach(branch -> compare(read, branch, place));
         } else if (read.isUnion()) {
-            branchFor(read, written).ifPresent(branch -> compare(branch, written, place));
+            branchesFor(read, written).forEach(branch -> compare(branch, written, place));
         } else if (read.getType() != written.getType()) {
             compareLogicalTypes(read, written, place);
         } else {
@@ -47,21 +46,19 @@ final class AvroChangedValues {
         }
     }
 
-    /** Avro takes the branch with the writer's name, and otherwise one to which the value can be promoted. */
-    private static Optional<Schema> branchFor(Schema union, Schema written) {
+    /** Avro takes the branch with the writer's name, and otherwise one to which the value can be promoted. Readers differ in which. */
+    private static Stream<Schema> branchesFor(Schema union, Schema written) {
         Integer same = union.getIndexNamed(written.getFullName());
         if (same != null) {
-            return Optional.of(union.getTypes().get(same));
+            return Stream.of(union.getTypes().get(same));
         }
-        return union.getTypes().stream()
-                .filter(branch -> switch (branch.getType()) {
-                    case LONG -> written.getType() == Schema.Type.INT;
-                    case STRING -> written.getType() == Schema.Type.BYTES;
-                    case BYTES -> written.getType() == Schema.Type.STRING;
-                    case RECORD, FIXED, ENUM -> branch.getType() == written.getType() && hasNameOf(branch, written);
-                    default -> false;
-                })
-                .findFirst();
+        return union.getTypes().stream().filter(branch -> switch (branch.getType()) {
+            case LONG -> written.getType() == Schema.Type.INT;
+            case STRING -> written.getType() == Schema.Type.BYTES;
+            case BYTES -> written.getType() == Schema.Type.STRING;
+            case RECORD, FIXED, ENUM -> branch.getType() == written.getType() && hasNameOf(branch, written);
+            default -> false;
+        });
     }
 
     private static boolean hasNameOf(Schema read, Schema written) {

@@ -158,7 +158,7 @@ final class AvroToJson {
     /** The generator has not counted the item that is being read. */
     private UnfitRecordException unfit(String fault) {
         JsonStreamContext place = json.getOutputContext();
-        return UnfitRecordException.at(place.inArray() ? place.getParent() : place, fault);
+        return FieldPath.of(place.inArray() ? place.getParent() : place).fault(fault);
     }
 
     private byte[] readBytes(long length) throws IOException {

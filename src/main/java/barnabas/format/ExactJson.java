@@ -67,7 +67,7 @@ record ExactJson(String text, JsonNode tree) {
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> {
                 WrittenNumber number = new WrittenNumber(parser.getDecimalValue(), parser.getText());
                 if (JsonText.hasHugeExponent(number)) {
-                    throw UnfitRecordException.at(parser.getParsingContext(), "has a number " + JsonText.HUGE_EXPONENT);
+                    throw FieldPath.of(parser.getParsingContext()).fault("has a number " + JsonText.HUGE_EXPONENT);
                 }
                 yield number;
             }

@@ -65,9 +65,8 @@ final class JsonOutput {
     static void requireUnicode(JsonParser parser) throws IOException {
         if (!SchemaLimits.isUnicode(parser.getText())) {
             boolean isName = parser.hasToken(JsonToken.FIELD_NAME);
-            throw UnfitRecordException.at(
-                    isName ? parser.getParsingContext().getParent() : parser.getParsingContext(),
-                    "has half of a Unicode surrogate pair");
+            throw FieldPath.of(isName ? parser.getParsingContext().getParent() : parser.getParsingContext())
+                    .fault("has half of a Unicode surrogate pair");
         }
     }
 }

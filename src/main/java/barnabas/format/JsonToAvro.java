@@ -13,7 +13,6 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.util.internal.Accessor;
-import org.jspecify.annotations.Nullable;
 
 /** Encodes one record from the JSON that {@link AvroCodec} describes. A union may also name its branch where it need not. */
 final class JsonToAvro {
@@ -54,20 +53,13 @@ final class JsonToAvro {
      *
      * @param inDefault a default has a decimal in the form of its bytes
      */
-    private record Place(@Nullable Place outer, String step, int depth, boolean inDefault) {
+    private record Place(FieldPath path, boolean inDefault) {
         Place inner(String name) {
-            return new Place(this, name, depth + 1, inDefault);
-        }
-
-        String path() {
-            if (outer == null) {
-                return "";
-            }
-            return step.startsWith("[") ? outer.path() + step : UnfitRecordException.pathOf(outer.path(), step);
+            return new Place(path.field(name), inDefault);
         }
 
         UnfitRecordException fault(String fault) {
-            return UnfitRecordException.at(path(), fault);
+            return path.fault(fault);
         }
     }
 
@@ -76,7 +68,7 @@ final class JsonToAvro {
     private int steps;
 
     byte[] convert(JsonNode json, Schema type) throws IOException {
-        Place top = new Place(null, "", 0, false);
+        Place top = new Place(FieldPath.TOP, false);
         if (type.getType() == Schema.Type.BYTES) {
             return bytes(json, type, top);
         }
@@ -85,7 +77,7 @@ final class JsonToAvro {
     }
 
     private void write(JsonNode json, Schema type, Place place) throws IOException {
-        if (++steps > STEPS_MAX || place.depth() > JsonText.NESTING_MAX || output.size() > BYTES_MAX) {
+        if (++steps > STEPS_MAX || place.path().depth() > JsonText.NESTING_MAX || output.size() > BYTES_MAX) {
             throw new BeyondLimit();
         }
         switch (type.getType()) {
@@ -226,10 +218,7 @@ final class JsonToAvro {
             if (json.has(field.name())) {
                 write(json.get(field.name()), field.schema(), inner);
             } else if (field.hasDefaultValue()) {
-                write(
-                        Accessor.defaultValue(field),
-                        field.schema(),
-                        new Place(place, field.name(), inner.depth(), true));
+                write(Accessor.defaultValue(field), field.schema(), new Place(inner.path(), true));
             } else {
                 throw inner.fault("is missing, and has no default");
             }
@@ -239,7 +228,7 @@ final class JsonToAvro {
     private void array(JsonNode json, Schema type, Place place) throws IOException {
         avro.setItemCount(json.size());
         for (int index = 0; index < json.size(); index++) {
-            write(json.get(index), type.getElementType(), place.inner("[" + index + "]"));
+            write(json.get(index), type.getElementType(), new Place(place.path().item(index), place.inDefault()));
         }
         avro.writeArrayEnd();
     }

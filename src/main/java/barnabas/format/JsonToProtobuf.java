@@ -32,14 +32,13 @@ final class JsonToProtobuf {
     }
 
     Message convert(JsonNode given, Descriptor type) {
-        JsonNode json = check.check(given, type, "");
+        JsonNode json = check.check(given, type, FieldPath.TOP);
         DynamicMessage.Builder record;
         try {
             record = parse(json, type);
         } catch (InvalidProtocolBufferException unfit) {
-            throw UnfitRecordException.at(
-                    locate(json, type, ""),
-                    "does not fit: " + String.valueOf(unfit.getMessage()).replaceFirst("\\.$", ""));
+            throw locate(json, type, FieldPath.TOP)
+                    .fault("does not fit: " + String.valueOf(unfit.getMessage()).replaceFirst("\\.$", ""));
         }
         if (!record.isInitialized()) {
             throw UnfitRecordException.at(record.findInitializationErrors().get(0), "is required, but missing");
@@ -54,7 +53,7 @@ final class JsonToProtobuf {
     }
 
     /** The library ends at the first fault, and does not say where that is. Returns its path. */
-    private String locate(JsonNode json, Descriptor type, String path) {
+    private FieldPath locate(JsonNode json, Descriptor type, FieldPath path) {
         if (ProtobufJsonCheck.hasOwnJson(type) || !json.isObject() || ++levelsSearched > LEVELS_SEARCHED_MAX) {
             return path;
         }
@@ -69,7 +68,7 @@ final class JsonToProtobuf {
         }
         String name = fields.get(unfit).getKey();
         JsonNode value = fields.get(unfit).getValue();
-        String inner = UnfitRecordException.pathOf(path, name);
+        FieldPath inner = path.field(name);
         FieldDescriptor field = Objects.requireNonNull(check.fieldNamed(name, type));
         if (field.getType() != FieldDescriptor.Type.MESSAGE || field.isMapField()) {
             return inner;
@@ -81,9 +80,7 @@ final class JsonToProtobuf {
                 items.size(),
                 type,
                 count -> NODES.objectNode().set(name, NODES.arrayNode().addAll(items.subList(0, count))));
-        return index == items.size()
-                ? inner
-                : locate(items.get(index), field.getMessageType(), inner + "[" + index + "]");
+        return index == items.size() ? inner : locate(items.get(index), field.getMessageType(), inner.item(index));
     }
 
     /** A binary search among some parts, of which {@code first} makes a message. Returns their number if all fit. */

@@ -31,14 +31,7 @@ final class JsonValidator {
     /** Each failed branch of a combination keeps its errors. */
     private static final int STEPS_OF_ERROR = 20;
 
-    private static final int STEPS_OF_MATCH = 4;
-
-    /** At worst, RE2 tries each instruction of a pattern on each character. */
-    private static final int TRIES_PER_STEP = 25;
-
-    /** So many tries for each character are free, so that a long text can have a usual pattern. */
-    private static final int FREE_TRIES = 100;
-
+    private final TimedPatterns matches = new TimedPatterns();
     private final JsonPatterns patterns = new JsonPatterns();
     private final Schema schema;
 
@@ -99,22 +92,19 @@ final class JsonValidator {
     /** Java's own patterns can take exponential time. */
     private RegularExpression compile(String pattern) {
         com.google.re2j.Pattern compiled = patterns.compileOnce(pattern);
-        int instructions = JsonPatterns.instructions(pattern);
-        return text -> {
-            steps += STEPS_OF_MATCH + (long) text.length() * instructions / TRIES_PER_STEP;
-            // The library would log an exception, so the next keyword throws it.
-            return steps <= STEPS_MAX && compiled.matcher(text).find();
-        };
+        return text -> matches.find(compiled, text);
     }
 
     private void requireStepsLeft() {
+        matches.requireTimeLeft();
         if (steps > STEPS_MAX) {
             throw new UnfitRecordException("checking it takes too many steps");
         }
     }
 
     void requireFit(ExactJson record) {
-        steps = -(long) record.text().length() * FREE_TRIES / TRIES_PER_STEP;
+        steps = 0;
+        matches.beginRecord(record.text().length());
         ExecutionContext context = new Counting(schema.createExecutionContext().getExecutionConfig());
         schema.validate(context, record.tree());
         requireStepsLeft();
@@ -142,6 +132,7 @@ final class JsonValidator {
 
         @Override
         public void addError(com.networknt.schema.Error error) {
+            // The library would log an exception from here, so the next keyword throws it.
             steps += STEPS_OF_ERROR;
             super.addError(error);
         }

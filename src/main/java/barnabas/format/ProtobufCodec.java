@@ -42,7 +42,7 @@ final class ProtobufCodec implements RecordCodec {
         Descriptor type = readIndexes(indexes);
         new ProtobufRecordSize(types).requireWithinLimits(type, payload.duplicate());
         Message record = parse(type, payload);
-        requireAllKnown(record, "");
+        requireAllKnown(record, FieldPath.TOP);
         LimitedText printed = ((LimitedText) json.getOutputTarget()).emptyWithSameLimit();
         JsonFormat.printer()
                 .usingTypeRegistry(types)
@@ -54,19 +54,15 @@ final class ProtobufCodec implements RecordCodec {
     }
 
     /** The JSON would lack extensions, fields that the schema does not have, and unknown values of proto2's enums. */
-    private void requireAllKnown(Message message, String path) throws IOException {
+    private void requireAllKnown(Message message, FieldPath path) throws IOException {
         Descriptor type = message.getDescriptorForType();
         if (!message.getUnknownFields().isEmpty()) {
             int number = Collections.min(message.getUnknownFields().asMap().keySet());
             FieldDescriptor field = type.findFieldByNumber(number);
             throw field == null
-                    ? UnfitRecordException.at(
-                            path,
-                            "has a field with the number " + number + ", which "
-                                    + (type.isExtensionNumber(number) ? "is an extension" : "is not in the schema"))
-                    : UnfitRecordException.at(
-                            UnfitRecordException.pathOf(path, field.getName()),
-                            "has a value that its type does not have");
+                    ? path.fault("has a field with the number " + number + ", which "
+                            + (type.isExtensionNumber(number) ? "is an extension" : "is not in the schema"))
+                    : path.field(field.getName()).fault("has a value that its type does not have");
         }
         if (type.getFullName().equals(ProtobufFiles.ANY)) {
             Descriptor held = ProtobufFiles.heldByAny((String) message.getField(type.findFieldByNumber(1)), types);
@@ -79,9 +75,7 @@ final class ProtobufCodec implements RecordCodec {
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
             for (Object value : field.getValue() instanceof List<?> repeated ? repeated : List.of(field.getValue())) {
                 if (value instanceof Message inner) {
-                    requireAllKnown(
-                            inner,
-                            UnfitRecordException.pathOf(path, field.getKey().getName()));
+                    requireAllKnown(inner, path.field(field.getKey().getName()));
                 }
             }
         }

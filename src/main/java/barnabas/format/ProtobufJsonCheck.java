@@ -6,11 +6,14 @@ import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Struct;
 import com.google.protobuf.TypeRegistry;
+import com.google.protobuf.Value;
 import java.math.BigDecimal;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -24,6 +27,7 @@ final class ProtobufJsonCheck {
     private static final Set<String> WITH_ANY_JSON = Set.of("google.protobuf.Value", "google.protobuf.ListValue");
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?(\\d{1,999}+\\.?\\d{0,999}+|\\.\\d{1,999}+)([eE][-+]?\\d{1,3})?");
+    private static final Pattern INTEGER = Pattern.compile("0|-?[1-9]\\d{0,19}");
     private static final Pattern DURATION = Pattern.compile("-?\\d++(\\.\\d{0,9})?s");
 
     /** The library rounds this to the negative zero that it cannot parse. */
@@ -39,19 +43,21 @@ final class ProtobufJsonCheck {
     }
 
     /** Returns what the library has to parse, and may change the given JSON for that. It leaves most faults to the library. */
-    JsonNode check(JsonNode json, Descriptor type, String path) {
+    JsonNode check(JsonNode json, Descriptor type, FieldPath path) {
         size.addMessage(type);
         if (json.isNull()) {
             return json;
         } else if (hasOwnJson(type)) {
             return checkWellKnown(json, type, path);
         }
+        Set<FieldDescriptor> seen = new HashSet<>();
         for (Map.Entry<String, JsonNode> given : json.properties()) {
-            String inner = UnfitRecordException.pathOf(path, given.getKey());
+            FieldPath inner = path.field(given.getKey());
             FieldDescriptor field = fieldNamed(given.getKey(), type);
             if (field == null) {
-                throw UnfitRecordException.at(inner, "is not in the schema");
+                throw inner.fault("is not in the schema");
             }
+            require(seen.add(field), inner, "is given twice, also under its other name");
             given.setValue(checkField(given.getValue(), field, inner));
         }
         return json;
@@ -84,7 +90,7 @@ final class ProtobufJsonCheck {
         return fields;
     }
 
-    private JsonNode checkWellKnown(JsonNode json, Descriptor type, String path) {
+    private JsonNode checkWellKnown(JsonNode json, Descriptor type, FieldPath path) {
         if (type.getFile().getName().equals("google/protobuf/wrappers.proto")) {
             return checkValue(json, type.findFieldByNumber(1), path);
         }
@@ -104,7 +110,7 @@ final class ProtobufJsonCheck {
         return json;
     }
 
-    private void checkHeld(JsonNode json, String path) {
+    private void checkHeld(JsonNode json, FieldPath path) {
         Descriptor held = ProtobufFiles.heldByAny(json.path("@type").asText(), types);
         if (held != null && json instanceof ObjectNode any) {
             JsonNode url = any.remove("@type");
@@ -118,16 +124,19 @@ final class ProtobufJsonCheck {
         }
     }
 
-    private static void requireRealTime(JsonNode json, String path) {
+    private static void requireRealTime(JsonNode json, FieldPath path) {
         try {
             DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(json.asText());
         } catch (DateTimeParseException unreal) {
-            throw UnfitRecordException.at(path, "is no time that exists");
+            throw path.fault("is no time that exists");
         }
     }
 
     /** A Struct keeps each number as a double. */
-    private static JsonNode checkDoubles(JsonNode json, String path) {
+    private JsonNode checkDoubles(JsonNode json, FieldPath path) {
+        // A key or an item, and its value.
+        size.addMessage(Struct.getDescriptor());
+        size.addMessage(Value.getDescriptor());
         if (json instanceof ObjectNode object) {
             object.properties().forEach(each -> each.setValue(checkDoubles(each.getValue(), path)));
         } else if (json instanceof ArrayNode array) {
@@ -138,12 +147,18 @@ final class ProtobufJsonCheck {
         return json.isNumber() ? checkFraction(json, false, path) : json;
     }
 
-    private JsonNode checkField(JsonNode json, FieldDescriptor field, String path) {
+    private JsonNode checkField(JsonNode json, FieldDescriptor field, FieldPath path) {
         if (field.isMapField()) {
             for (Map.Entry<String, JsonNode> entry : json.properties()) {
-                String inner = UnfitRecordException.pathOf(path, entry.getKey());
-                FieldDescriptor key = field.getMessageType().findFieldByNumber(1);
-                requirePlainIfNumber(entry.getKey(), key, inner);
+                FieldPath inner = path.field(entry.getKey());
+                FieldDescriptor.JavaType ofKeys =
+                        field.getMessageType().findFieldByNumber(1).getJavaType();
+                boolean isNumber = ofKeys == FieldDescriptor.JavaType.INT || ofKeys == FieldDescriptor.JavaType.LONG;
+                // Otherwise two keys could be the same number.
+                require(
+                        !isNumber || INTEGER.matcher(entry.getKey()).matches(),
+                        inner,
+                        "needs a plain integer as its key");
                 entry.setValue(
                         checkValue(entry.getValue(), field.getMessageType().findFieldByNumber(2), inner));
             }
@@ -151,13 +166,13 @@ final class ProtobufJsonCheck {
             return checkValue(json, field, path);
         } else if (json instanceof ArrayNode array) {
             for (int index = 0; index < array.size(); index++) {
-                array.set(index, checkValue(array.get(index), field, path + "[" + index + "]"));
+                array.set(index, checkValue(array.get(index), field, path.item(index)));
             }
         }
         return json;
     }
 
-    private JsonNode checkValue(JsonNode json, FieldDescriptor field, String path) {
+    private JsonNode checkValue(JsonNode json, FieldDescriptor field, FieldPath path) {
         boolean isMessage = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
         require(
                 !json.isArray()
@@ -173,7 +188,7 @@ final class ProtobufJsonCheck {
             case FLOAT, DOUBLE -> checkFraction(json, field.getJavaType() == FieldDescriptor.JavaType.FLOAT, path);
             case STRING, BYTE_STRING -> {
                 if (json.isNumber() || json.isBoolean()) {
-                    throw UnfitRecordException.at(path, "has to be a string, but is " + json);
+                    throw path.fault("has to be a string, but is " + json);
                 }
                 yield json;
             }
@@ -182,7 +197,7 @@ final class ProtobufJsonCheck {
     }
 
     /** A number in a string has passed no limit yet, and the library would write out all zeros of its exponent. */
-    private static void requirePlainIfNumber(String text, FieldDescriptor field, String path) {
+    private static void requirePlainIfNumber(String text, FieldDescriptor field, FieldPath path) {
         boolean isPlain = switch (field.getJavaType()) {
             case FLOAT, DOUBLE ->
                 WrittenNumber.SPECIAL_NUMBERS.contains(text)
@@ -191,11 +206,11 @@ final class ProtobufJsonCheck {
             default -> true;
         };
         if (!isPlain) {
-            throw UnfitRecordException.at(path, "has to be a number, but is \"" + text + "\"");
+            throw path.fault("has to be a number, but is \"" + text + "\"");
         }
     }
 
-    private static JsonNode checkFraction(JsonNode json, boolean isFloat, String path) {
+    private static JsonNode checkFraction(JsonNode json, boolean isFloat, FieldPath path) {
         if (!json.isNumber() && !NUMBER.matcher(json.asText()).matches()) {
             return json;
         }
@@ -204,9 +219,9 @@ final class ProtobufJsonCheck {
         return number.signum() == 0 && json.asText().startsWith("-") ? BELOW_ZERO : json;
     }
 
-    private static void require(boolean fits, String path, String fault) {
+    private static void require(boolean fits, FieldPath path, String fault) {
         if (!fits) {
-            throw UnfitRecordException.at(path, fault);
+            throw path.fault(fault);
         }
     }
 }

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 
 /** Splits the text of a Protobuf file into words, strings, comments and single characters. */
 final class ProtobufTokens {
-    private static final int BLOCKS_PER_PIECE = 500;
+    private static final int DECLARATIONS_PER_PIECE = 500;
+    private static final Pattern DECLARATION = Pattern.compile("(message|enum|service)\\b");
 
     private static final Pattern OCTAL = Pattern.compile("-?0[0-7]+");
 
@@ -57,16 +58,24 @@ final class ProtobufTokens {
         String before = "";
         int begin = 0;
         int depth = 0;
-        int blocks = 0;
+        int declarations = 0;
+        boolean beginsStatement = true;
         for (int at = 0; at < text.length(); at = endOf(text, at)) {
-            depth += text.charAt(at) == '{' ? 1 : text.charAt(at) == '}' ? -1 : 0;
-            if (depth == 0 && text.charAt(at) == '}' && ++blocks % BLOCKS_PER_PIECE == 0) {
-                String piece = text.substring(begin, at + 1);
+            char first = text.charAt(at);
+            boolean isDeclaration = depth == 0
+                    && beginsStatement
+                    && DECLARATION.matcher(text).region(at, text.length()).lookingAt();
+            if (isDeclaration && ++declarations % DECLARATIONS_PER_PIECE == 0) {
+                String piece = text.substring(begin, at);
                 pieces.add(before + piece);
                 before += "\n".repeat((int)
                         piece.chars().filter(character -> character == '\n').count());
-                begin = at + 1;
+                begin = at;
             }
+            depth += first == '{' ? 1 : first == '}' ? -1 : 0;
+            beginsStatement = first == '}'
+                    || first == ';'
+                    || (beginsStatement && (first == '/' || Character.isWhitespace(first)));
         }
         pieces.add(before + text.substring(begin));
         return pieces;

@@ -1,7 +1,6 @@
 package barnabas.format;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.nio.BufferUnderflowException;
 import java.nio.charset.CharacterCodingException;
@@ -38,25 +37,5 @@ public final class UnfitRecordException extends RuntimeException {
     /** @param path such as {@code lines[2].amount}, or empty for the whole record */
     static UnfitRecordException at(String path, String fault) {
         return new UnfitRecordException((path.isEmpty() ? "the record " : "the field '" + path + "' ") + fault);
-    }
-
-    /** For the value that a parser or a generator of JSON has reached. */
-    static UnfitRecordException at(JsonStreamContext place, String fault) {
-        return at(pathOf(place), fault);
-    }
-
-    private static String pathOf(JsonStreamContext place) {
-        if (place.inRoot()) {
-            return "";
-        }
-        String outer = pathOf(place.getParent());
-        if (place.inArray()) {
-            return outer + "[" + place.getCurrentIndex() + "]";
-        }
-        return place.hasCurrentName() ? pathOf(outer, place.getCurrentName()) : outer;
-    }
-
-    static String pathOf(String outer, String field) {
-        return outer.isEmpty() ? field : outer + "." + field;
     }
 }

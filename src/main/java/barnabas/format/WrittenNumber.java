@@ -31,6 +31,12 @@ final class WrittenNumber extends DecimalNode {
         return text;
     }
 
+    /** The inherited hash is that of a double, which many long numbers share. */
+    @Override
+    public int hashCode() {
+        return decimalValue().stripTrailingZeros().hashCode();
+    }
+
     /** Whether a floating-point type would turn a number into zero or infinity. Otherwise it only rounds it. */
     static boolean isOutOfRange(BigDecimal number, boolean isFloat) {
         double rounded = isFloat ? number.floatValue() : number.doubleValue();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param sourceStart until the copy has begun, the first one that was seen
  * @param seenMs when the source had this start and this end
  * @param levelMs the copy has all that the source had at this time
- * @param firstSeenMs when the source was first seen, which is about when the copy began
+ * @param beganMs when the source was seen last while the copy had none of its records, or else first
  * @param schemaIds earlier ids of this cluster's registry that copied records use (rule R23)
  */
 public record CopyPosition(
@@ -23,7 +23,7 @@ public record CopyPosition(
         long sourceEnd,
         long seenMs,
         long levelMs,
-        long firstSeenMs,
+        long beganMs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> schemaIds) {
     public static final long UNKNOWN = -1;
 
@@ -66,6 +66,7 @@ public record CopyPosition(
     public CopyPosition merge(CopyPosition other) {
         CopyPosition newer = other.seenMs >= seenMs ? other : this;
         boolean hasNotBegun = Math.max(end, other.end) <= 0 && sourceStart != UNKNOWN && other.sourceStart != UNKNOWN;
+        LongStream began = LongStream.of(beganMs, other.beganMs).filter(ms -> ms != UNKNOWN);
         return new CopyPosition(
                 partition,
                 Math.max(end, other.end),
@@ -73,10 +74,7 @@ public record CopyPosition(
                 newer.sourceEnd,
                 newer.seenMs,
                 Math.max(levelMs, other.levelMs),
-                LongStream.of(firstSeenMs, other.firstSeenMs)
-                        .filter(ms -> ms != UNKNOWN)
-                        .min()
-                        .orElse(UNKNOWN),
+                (Math.max(end, other.end) <= newer.sourceStart ? began.max() : began.min()).orElse(UNKNOWN),
                 Stream.concat(other.schemaIds.stream(), schemaIds.stream())
                         .distinct()
                         .limit(SCHEMA_IDS_MAX)

@@ -46,8 +46,10 @@ public final class CopyPlan {
      *
      * @param batches one in each buffer, without a gap from {@code expectedEnd} on
      * @param missedOffsets how many offsets from {@code expectedEnd} on the source has deleted before they were copied
+     * @param hasGaps whether offsets above the source's start have no record, as after a compaction
      */
-    public record Append(long expectedEnd, List<ByteBuffer> batches, long sourceStart, long missedOffsets) {}
+    public record Append(
+            long expectedEnd, List<ByteBuffer> batches, long sourceStart, long missedOffsets, boolean hasGaps) {}
 
     private enum Phase {
         COMPARING,
@@ -69,7 +71,9 @@ public final class CopyPlan {
     private long knownStart;
     private long corruptOffset = -1;
     private int crcFailures;
-    private boolean isOverdue;
+
+    /** Whether the batches that are being planned have gaps. */
+    private boolean hasGaps;
 
     /** @param lastBatch null if the log has no batch */
     public CopyPlan(long end, @Nullable BatchHeader lastBatch, int batchBytesMax) {
@@ -98,11 +102,6 @@ public final class CopyPlan {
         return last != null;
     }
 
-    /** Says whether the {@link TombstoneDeadline} has passed. While it has, each sign of compaction stops the copy. */
-    public void setOverdue(boolean overdue) {
-        isOverdue = overdue;
-    }
-
     /** Returns the offset of the first fetch. Call this again after each break, in which the source may have changed. */
     public long beginFetching() {
         phase = last == null ? Phase.COPYING : Phase.COMPARING;
@@ -129,6 +128,7 @@ public final class CopyPlan {
     public Step onResponse(long ofSession, ByteBuffer batches, long namedStart, long sourceEnd) {
         boolean mayBeOtherLog = ofSession != session && phase == Phase.COPYING && last != null;
         session = ofSession;
+        hasGaps = false;
         if (phase == Phase.PROBING || mayBeOtherLog) {
             return new Step(null, OptionalLong.of(beginFetching()), null);
         }
@@ -198,7 +198,7 @@ public final class CopyPlan {
         }
         knownStart = Math.max(knownStart, sourceStart);
         long missed = isFirstCopy ? 0 : Math.max(0, Math.min(knownStart, firstOffset) - from);
-        return new Append(from, planned, knownStart, missed);
+        return new Append(from, planned, knownStart, missed, hasGaps);
     }
 
     private @Nullable String countCrcFailure(BatchHeader header) {
@@ -222,10 +222,7 @@ public final class CopyPlan {
         if (fault != null) {
             return fault;
         }
-        if (isOverdue && (header.baseOffset() > Math.max(end, sourceStart) || header.hasGaps())) {
-            return "the copy is further behind than delete.retention.ms, and the source has compacted the offsets from "
-                    + end + " on, so it may have removed tombstones or the ends of transactions";
-        }
+        hasGaps |= header.baseOffset() > Math.max(end, sourceStart) || header.hasGaps();
         if (header.isRaftControl() || header.isPurge()) {
             fill(header.nextOffset(), planned); // it would pass for an entry of our own
         } else {

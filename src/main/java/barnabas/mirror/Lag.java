@@ -2,8 +2,10 @@ package barnabas.mirror;
 
 import barnabas.metadata.CopyPosition;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,10 +40,14 @@ public final class Lag {
         sourceStart = logStart;
         sourceEnd = highWatermark;
         if (uncommitted.size() == UNCOMMITTED_MAX) {
-            // A long copy keeps every second fetch. Its lag then seems larger than it is, but never smaller.
-            for (int index = UNCOMMITTED_MAX - 1; index > 0; index -= 2) {
-                uncommitted.remove(index);
-            }
+            // A long copy keeps fetches at about even distances. Its lag then seems a little larger, but never smaller.
+            uncommitted.remove(IntStream.range(1, UNCOMMITTED_MAX - 1)
+                    .boxed()
+                    .min(Comparator.comparingLong(
+                            index -> uncommitted.get(index + 1).sentMs()
+                                    - uncommitted.get(index - 1).sentMs()))
+                    .orElseThrow()
+                    .intValue());
         }
         uncommitted.add(new Fetch(sentMs, highWatermark));
     }

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -34,6 +36,7 @@ public final class Bout {
     private final Duration load;
     private final Path scratch;
     private final Map<String, Double> remembered = new HashMap<>();
+    private Object kept;
     private int names;
 
     /**
@@ -87,6 +90,18 @@ public final class Bout {
     /** Keeps a value for the next turn, such as the speed of this one. */
     void remember(String name, double value) {
         remembered.put(name, value);
+    }
+
+    /** Keeps a client for the next turn. */
+    void keep(Object client) {
+        kept = client;
+    }
+
+    /** Null unless the last turn has kept its client. */
+    <T> T take(Class<T> type) {
+        T client = type.cast(kept);
+        kept = null;
+        return client;
     }
 
     double remembered(String name) {
@@ -146,14 +161,22 @@ public final class Bout {
 
     /** The number of records in a topic, computed from its end offsets. */
     long records(String topic) throws Exception {
+        return LongStream.of(ends(topic)).sum();
+    }
+
+    /** The end offset of each partition. */
+    long[] ends(String topic) throws Exception {
         Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
         int partitions = cluster().describe(topic).partitions().size();
         for (int partition = 0; partition < partitions; partition++) {
             ends.put(new TopicPartition(topic, partition), OffsetSpec.latest());
         }
-        return cluster().admin().listOffsets(ends).all().get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS).values().stream()
-                .mapToLong(ListOffsetsResultInfo::offset)
-                .sum();
+        Map<TopicPartition, ListOffsetsResultInfo> found =
+                cluster().admin().listOffsets(ends).all().get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+        return IntStream.range(0, partitions)
+                .mapToLong(partition ->
+                        found.get(new TopicPartition(topic, partition)).offset())
+                .toArray();
     }
 
     List<Long> pids() {

@@ -23,6 +23,11 @@ public interface Exercise {
         return "";
     }
 
+    /** How many turns of this exercise stand for a usual one. */
+    default int shortTurns() {
+        return 1;
+    }
+
     /** Runs before a contender's first turn, and writes the data that the turns read. */
     default void prepare(Bout bout) throws Exception {}
 

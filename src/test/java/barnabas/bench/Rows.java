@@ -27,6 +27,7 @@ public final class Rows {
     public static List<Row> all() {
         List<Row> rows = new ArrayList<>();
         rows.addAll(defaults());
+        rows.addAll(CpuRows.all());
         rows.addAll(oneBroker());
         rows.addAll(threeBrokers());
         rows.addAll(encrypted());

@@ -60,7 +60,9 @@ final class Session {
     /** Measures all missing pairs, or throws an exception. Each trial is saved as soon as it has ended. */
     void run() throws Exception {
         List<Turn> turns = Turn.schedule(
-                row.contenders(), options.pairs(), results.done(row.name(), row.contenders(), build, origin));
+                row.contenders(),
+                options.pairs() * row.exercise().shortTurns(),
+                results.done(row.name(), row.contenders(), build, origin));
         if (turns.isEmpty()) {
             return;
         }
@@ -130,7 +132,8 @@ final class Session {
             bout.cluster().resume();
         }
         List<String> notes = new ArrayList<>();
-        String noise = gate.await(pids);
+        // Looking for other programs would take longer than a short turn.
+        String noise = row.exercise().shortTurns() > 1 ? "" : gate.await(pids);
         if (!noise.isEmpty()) {
             notes.add(noise);
         }

@@ -34,7 +34,7 @@ public enum LargeSchemas {
             LargeSchemas::object),
     JSON_PROPERTIES(JSON, 80_000, "{'properties':{%s}}", "'f@':{}", LargeSchemas::object),
     JSON_VALUES(JSON, 60_000, "{'enum':[%s]}", "{'a':@}", count -> "{'a':1}"),
-    JSON_BRANCHES(JSON, 60_000, "{'anyOf':[%s]}", "{'const':@}", String::valueOf);
+    JSON_BRANCHES(JSON, 60_000, "{'anyOf':[%s]}", "{'const':@}", count -> "1");
 
     private final SchemaType type;
     private final int largest;

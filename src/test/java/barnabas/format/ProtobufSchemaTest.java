@@ -318,6 +318,11 @@ class ProtobufSchemaTest {
 
         assertThat(ProtobufText.parse(Schemas.proto3(many).text()).getMessageTypeList())
                 .hasSize(1200);
+        assertThat(ProtobufText.parse(
+                                many.replace("}", "} option (o) = {a: 1};").replace("{ M", "{ optional M"))
+                        .getOptions()
+                        .getUninterpretedOptionCount())
+                .isEqualTo(1200);
         assertThat(new String(Base64.getDecoder().decode(printed), UTF_8)).contains("late", ".shop.M1200");
         assertThatThrownBy(() -> Schemas.analyse(Schemas.alone(Schemas.proto3(many + "\nmessage {"))))
                 .hasMessageContaining("line 1201");

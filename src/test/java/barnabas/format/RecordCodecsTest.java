@@ -539,13 +539,33 @@ class RecordCodecsTest {
     }
 
     @Test
-    void matchingCountsAsStepsAlsoWhereAFailedMatchWouldFit() {
+    void matchingEndsInTimeAlsoWhereAFailedMatchWouldFit() {
         int slow = schemas.add(Schemas.of(SchemaType.JSON, "{'not':{'pattern':'" + ".{0,1000}".repeat(9) + "b'}}"));
-        int usual = schemas.add(
-                Schemas.of(SchemaType.JSON, "{'pattern':'^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==)?$'}"));
-        String text = "'" + "a".repeat(1_000_000) + "'";
+        int usual = schemas.add(Schemas.of(SchemaType.JSON, "{'items':{'pattern':'^.{0,1000}$'}}"));
+        String texts = "[" + LargeSchemas.repeated(100, "'" + "a".repeat(1000) + "'", ",") + "]";
 
-        assertThatThrownBy(() -> schemas.encode(slow, text)).hasMessageContaining("too many steps");
-        assertThat(schemas.encode(usual, text)).hasSize(5 + text.length());
+        assertThatThrownBy(() -> schemas.encode(slow, "'" + "a".repeat(50_000) + "'"))
+                .hasMessageContaining("takes too long");
+        assertThat(schemas.encode(usual, texts)).hasSize(5 + texts.length());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'by_id':{'1':'a','01':'b'}} | 'by_id.01' needs a plain integer as its key
+            {'by_id':{},'byId':{'1':'a'}} | 'byId' is given twice
+            """)
+    void protobufRefusesTwoValuesForOnePlace(String record, String fault) {
+        int id = schemas.add(proto3("message R { map<int32, string> by_id = 1; }"));
+
+        assertThatThrownBy(() -> schemas.encode(id, record)).hasMessageContaining(fault);
+    }
+
+    @Test
+    void aStructCountsTowardsTheLimitOfFields() {
+        int id = schemas.add(
+                proto3("import 'google/protobuf/struct.proto'; message R { google.protobuf.Value any = 1; }"));
+
+        assertThatThrownBy(() -> schemas.encode(id, "{'any':[" + "1,".repeat(100_000) + "1]}"))
+                .hasMessageContaining("too many fields");
     }
 }

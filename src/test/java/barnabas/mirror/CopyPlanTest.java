@@ -135,19 +135,18 @@ class CopyPlanTest {
     }
 
     @Test
-    void anOverdueCopyStopsAtTheFirstSignOfCompaction() {
+    void gapsCountOnlyAboveTheSourcesStart() {
         ByteBuffer compacted = CompactedBatch.of(batch(7, "a", "b"), record -> record.offset() == 8, true, 0);
         for (ByteBuffer next : List.of(batch(8, "a"), compacted)) {
             CopyPlan plan = new CopyPlan(5, null, 1000);
-            plan.setOverdue(true);
 
-            assertThat(plan.onResponse(SESSION, batch(6, "behind retention"), 6, 9)
-                            .stop())
-                    .isNull();
-            CopyPlan.Step step = plan.onResponse(SESSION, next, 6, 9);
-
-            assertThat(step.stop()).contains("has compacted the offsets from 7 on");
-            assertThat(step.append()).isNull();
+            assertThat(plan.onResponse(SESSION, batch(6, "behind retention"), 6, 10)
+                            .append()
+                            .hasGaps())
+                    .isFalse();
+            assertThat(plan.onResponse(SESSION, next, 6, 10).append().hasGaps()).isTrue();
+            assertThat(plan.onResponse(SESSION, batch(9, "c"), 6, 10).append().hasGaps())
+                    .isFalse();
         }
     }
 }

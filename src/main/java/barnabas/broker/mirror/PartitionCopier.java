@@ -185,9 +185,13 @@ final class PartitionCopier {
         CopyPlan current = Objects.requireNonNull(plan);
         respondedMs = loop.nowMs();
         lastError = null;
-        current.setOverdue(isOverdue(current.end() <= response.logStart()));
+        boolean hasNoRecords = current.end() <= response.logStart();
         CopyPlan.Step step = current.onResponse(
                 response.session(), response.batches(), response.logStart(), response.highWatermark());
+        if (missesTombstones(step, hasNoRecords)) {
+            release.run();
+            return;
+        }
         if (current.isCopying() && step.stop() == null) {
             copiedMs = respondedMs;
             lag.onResponse(response.sentMs(), respondedMs, response.logStart(), response.highWatermark());
@@ -204,16 +208,25 @@ final class PartitionCopier {
         }
     }
 
-    /** @param hasNoRecords whether the copy is empty, or the source has deleted all that it has */
-    private boolean isOverdue(boolean hasNoRecords) {
+    /**
+     * Stops the partition if it may have missed tombstones (rule Y11).
+     *
+     * @param hadNoRecords whether the copy was empty before this step, or the source has deleted all that it had
+     */
+    private boolean missesTombstones(CopyPlan.Step step, boolean hadNoRecords) {
         long nowMs = parts.clock().millis();
         lag.onCommitted(target.highWatermark(), respondedMs);
-        (hasNoRecords ? OptionalLong.of(0) : lag.lagMs(respondedMs))
+        (hadNoRecords ? OptionalLong.of(0) : lag.lagMs(respondedMs))
                 .ifPresent(lagMs -> tombstones.onSafeAt(nowMs - lagMs));
-        return tombstones.hasPassed(
-                replica.settings(),
-                parts.cluster().image().account(topic.mirror()).position(id.topicId(), id.partition()),
-                nowMs);
+        if (step.append() != null && step.append().hasGaps()) {
+            tombstones.onGap(
+                    parts.cluster().image().account(topic.mirror()).position(id.topicId(), id.partition()), nowMs);
+        }
+        String missed = tombstones.stop(replica.settings(), nowMs);
+        if (missed != null) {
+            stopFor(missed);
+        }
+        return missed != null;
     }
 
     private void append(CopyPlan madeBy, CopyPlan.Append append, Runnable release) {

@@ -5,7 +5,7 @@ public enum Figure {
     THROUGHPUT("throughput", "MB/s", true),
     /** The CPU time of all brokers from {@code /proc/PID/stat}, for 10^9 bytes of records. */
     CPU_PER_GB("broker CPU", "CPU-s/GB", false),
-    /** The same for each confirmed record of a share group. */
+    /** The same for each record that is written and read, or confirmed in a share group. */
     CPU_PER_RECORD("broker CPU", "µs/record", false),
     TRANSACTIONS("transactions", "/s", true),
     RECORDS("records", "/s", true),

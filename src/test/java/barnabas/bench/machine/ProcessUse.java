@@ -75,19 +75,33 @@ public record ProcessUse(
      * {@link #cpuSeconds}.
      */
     public static double threadSeconds(long pid) throws IOException {
+        return threadSeconds(pid, "");
+    }
+
+    /** The same for the threads of Java's compilers. */
+    public static double compilerSeconds(long pid) throws IOException {
+        return threadSeconds(pid, "CompilerThre");
+    }
+
+    private static double threadSeconds(long pid, String inName) throws IOException {
         long nanos = 0;
         try (var threads = Files.newDirectoryStream(folder(pid).resolve("task"))) {
             for (Path thread : threads) {
-                nanos += nanosIfAlive(thread);
+                nanos += nanosIfAlive(thread, inName);
             }
         }
         return nanos / 1e9;
     }
 
     /** The first number of {@code schedstat} (kernel documentation, scheduler/sched-stats). */
-    private static long nanosIfAlive(Path thread) {
+    private static long nanosIfAlive(Path thread, String inName) {
         try {
-            return Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ")[0]);
+            boolean isWanted =
+                    inName.isEmpty() || Files.readString(thread.resolve("comm")).contains(inName);
+            return isWanted
+                    ? Long.parseLong(
+                            Files.readString(thread.resolve("schedstat")).split(" ")[0])
+                    : 0;
         } catch (IOException ended) {
             return 0;
         }

@@ -142,7 +142,7 @@ class SmallHeapIT {
         String items = "[" + repeated(20_000, "{}", ",") + "]";
         List<Writing> writings = List.of(
                 new Writing(JSON, patterns(5), "\"12345\"", "offset"),
-                new Writing(JSON, patterns(5), "\"" + "a".repeat(60_000) + "\"", "too many steps"),
+                new Writing(JSON, patterns(5), "\"" + "a".repeat(20_000) + "\"", "takes too long"),
                 new Writing(JSON, properties, "{" + repeated(1500, "\"p@\":\"a\"", ",") + "}", "offset"),
                 new Writing(JSON, "{'allOf':[" + repeated(40_000, "{}", ",") + "]}", "1", "offset"),
                 new Writing(
