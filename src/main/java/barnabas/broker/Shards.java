@@ -4,6 +4,8 @@ import akka.actor.PoisonPill;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.MailboxSelector;
+import akka.actor.typed.Props;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
@@ -17,6 +19,7 @@ import barnabas.coordinator.PartitionCoordinator;
 import barnabas.model.BrokerId;
 import barnabas.model.PartitionId;
 import barnabas.partition.ReplicaCommand;
+import barnabas.sockets.RunsNextMailbox;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -77,10 +80,12 @@ public final class Shards {
             Function<String, Behavior<ReplicaCommand>> partition,
             Function<String, Behavior<PartitionCoordinator.Command>> coordinator) {
         ClusterSharding sharding = ClusterSharding.get(system);
-        akka.actor.ActorRef partitions = init(system, sharding, self, PARTITION, partition);
+        akka.actor.ActorRef partitions =
+                init(system, sharding, self, PARTITION, partition, MailboxSelector.fromConfig(RunsNextMailbox.ID));
         Consumer<String> startPartition = entityId -> start(partitions, entityId);
-        akka.actor.ActorRef coordinators = init(system, sharding, self, GROUP_COORDINATOR, coordinator);
-        akka.actor.ActorRef brokers = init(system, sharding, self, BROKER, id -> broker.apply(startPartition));
+        akka.actor.ActorRef coordinators = init(system, sharding, self, GROUP_COORDINATOR, coordinator, Props.empty());
+        akka.actor.ActorRef brokers =
+                init(system, sharding, self, BROKER, id -> broker.apply(startPartition), Props.empty());
         RegionMembership.start(Adapter.toClassic(system), List.of(brokers, partitions, coordinators));
         return new Shards(self, brokers, partitions, coordinators);
     }
@@ -90,9 +95,11 @@ public final class Shards {
             ClusterSharding sharding,
             BrokerId self,
             EntityTypeKey<M> type,
-            Function<String, Behavior<M>> behavior) {
+            Function<String, Behavior<M>> behavior,
+            Props props) {
         ActorRef<ShardingEnvelope<M>> region =
                 sharding.init(Entity.of(type, context -> supervised(behavior.apply(context.getEntityId())))
+                        .withEntityProps(props)
                         .withMessageExtractor(new PinnedEntities<M>())
                         .withAllocationStrategy(new PinnedAllocation(Adapter.toClassic(system))));
         akka.actor.ActorRef classic = Adapter.toClassic(region);

@@ -50,6 +50,9 @@ final class Leader extends Role {
 
     private @Nullable HandOver handOver;
 
+    /** Readers get the same object while nothing has changed, so the garbage collector need not move a new one. */
+    private @Nullable LeaseCondition lastCondition;
+
     /** Until then, this leader waits for its log to be committed before it leaves its era (rule Y3). */
     private long leavesEraAtMs = Output.NO_WAKE;
 
@@ -275,15 +278,25 @@ final class Leader extends Role {
 
     /** The condition of the lease, for checks on other threads. */
     LeaseCondition leaseCondition() {
-        List<LeaseCondition.Voter> voters = new ArrayList<>(state.membership().size());
-        for (ReplicaId voter : state.membership().voters()) {
-            boolean self = voter.equals(state.self);
-            Progress follower = followers.get(voter);
-            voters.add(new LeaseCondition.Voter(
-                    voter.broker(), self, self || follower == null ? Progress.NO_SESSION : follower.followsSession()));
-        }
         boolean handedOver = handOver != null && handOver.sent();
-        return new LeaseCondition(state.term(), state.settings.leaseMs(), handedOver, voters);
+        List<ReplicaId> voters = state.membership().voters();
+        LeaseCondition known = lastCondition;
+        if (known == null || !known.hasSame(handedOver, voters.size(), index -> leaseVoter(voters.get(index)))) {
+            known = new LeaseCondition(
+                    state.term(),
+                    state.settings.leaseMs(),
+                    handedOver,
+                    voters.stream().map(this::leaseVoter).toList());
+            lastCondition = known;
+        }
+        return known;
+    }
+
+    private LeaseCondition.Voter leaseVoter(ReplicaId voter) {
+        boolean self = voter.equals(state.self);
+        Progress follower = self ? null : followers.get(voter);
+        return new LeaseCondition.Voter(
+                voter.broker(), self, follower == null ? Progress.NO_SESSION : follower.followsSession());
     }
 
     /** The progress of each follower. */

@@ -2,6 +2,7 @@ package barnabas.consensus;
 
 import barnabas.model.BrokerId;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * Tells any thread whether a leader still has its lease, at the moment in which the thread answers a client (rule T2).
@@ -27,6 +28,14 @@ public final class LeaseCondition {
         this.leaseMs = leaseMs;
         this.handedOver = handedOver;
         this.voters = List.copyOf(voters);
+    }
+
+    boolean hasSame(boolean isHandedOver, int count, IntFunction<Voter> voter) {
+        boolean isSame = handedOver == isHandedOver && voters.size() == count;
+        for (int index = 0; isSame && index < count; index++) {
+            isSame = voters.get(index).equals(voter.apply(index));
+        }
+        return isSame;
     }
 
     /** Whether the leader may answer clients at this moment. */

@@ -1,7 +1,5 @@
 package barnabas.consensus;
 
-import java.util.Arrays;
-
 /** Computes majorities, and the highest offset or time that a majority has reached. */
 final class Quorum {
     private Quorum() {}
@@ -20,7 +18,14 @@ final class Quorum {
      * array.
      */
     static long reachedBy(long[] values, int count) {
-        Arrays.sort(values);
+        // Each step has several such arrays, of one to five values.
+        for (int next = 1; next < values.length; next++) {
+            for (int at = next; at > 0 && values[at - 1] > values[at]; at--) {
+                long larger = values[at - 1];
+                values[at - 1] = values[at];
+                values[at] = larger;
+            }
+        }
         return values[Math.max(0, values.length - count)];
     }
 }

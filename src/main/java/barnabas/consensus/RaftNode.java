@@ -119,6 +119,28 @@ public final class RaftNode {
         return state.output();
     }
 
+    /**
+     * The short step of a proposal that is accepted. Nothing is committed, sent or shown to readers before its batches are
+     * written, and that is a whole step.
+     *
+     * @return null, and nothing has changed, if the input needs a whole step
+     */
+    @Nullable Output onlyAppend(Input input, StepContext context) {
+        if (!(input instanceof Input.Propose propose) || !(role instanceof Leader leader)) {
+            return null;
+        }
+        state.beginStep(context);
+        if (state.diskHangs()) {
+            return null;
+        }
+        leader.onPropose(propose);
+        if (!state.hasPendingPersists()) {
+            return null;
+        }
+        state.watchDisk();
+        return state.output();
+    }
+
     /** The order in which the parts of an output have to be carried out. */
     List<Rules.Part> order() {
         return state.rules.order();

@@ -81,11 +81,14 @@ public final class ReplicaLoop<B> {
 
     private void process(Input input, B batches) {
         StepContext context = host.context();
-        Output output = replica.on(input, context);
+        Output appended = replica.onlyAppend(input, context);
+        Output output = appended == null ? replica.on(input, context) : appended;
         host.processed(input, context);
         output.notices().forEach(host::notice);
         for (Rules.Part part : replica.order()) {
-            carryOut(part, output, batches);
+            if (appended == null || part != Rules.Part.PUBLISH) {
+                carryOut(part, output, batches);
+            }
         }
     }
 

@@ -113,11 +113,15 @@ final class JournaledPartition {
         return opened;
     }
 
-    /**
-     * Whether this append only writes into the write cache or the page cache. Call this only while no other work is
-     * under way for the partition.
-     */
-    boolean appendsAtOnce(List<PersistentRepr> events) {
+    /** What an append will do. */
+    enum Cost {
+        MEMORY,
+        PAGE_CACHE,
+        MAY_WAIT
+    }
+
+    /** Call this only while no other work is under way for the partition. */
+    Cost costOf(List<PersistentRepr> events) {
         OpenLog to = open;
         long bytes = 0;
         for (PersistentRepr event : events) {
@@ -125,7 +129,14 @@ final class JournaledPartition {
                     ? batch.header().sizeInBytes()
                     : 0;
         }
-        return to == null || !(to.log().beginsFile(bytes) || to.log().appendMayWait(bytes));
+        if (to == null) {
+            return Cost.MEMORY; // It is refused.
+        } else if (to.log().beginsFile(bytes)) {
+            return Cost.MAY_WAIT;
+        } else if (to.log().cachesAppend(bytes)) {
+            return Cost.MEMORY;
+        }
+        return to.log().appendMayWait(bytes) ? Cost.MAY_WAIT : Cost.PAGE_CACHE;
     }
 
     /**

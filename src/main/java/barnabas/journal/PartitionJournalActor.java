@@ -14,11 +14,10 @@ import akka.persistence.JournalProtocol.WriteMessageFailure;
 import akka.persistence.JournalProtocol.WriteMessageSuccess;
 import akka.persistence.JournalProtocol.WriteMessages;
 import akka.persistence.JournalProtocol.WriteMessagesFailed;
-import akka.persistence.JournalProtocol.WriteMessagesSuccessful$;
 import akka.persistence.PersistentEnvelope;
 import akka.persistence.PersistentRepr;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,15 +28,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * The journal of a broker's partitions. It implements Akka's journal protocol itself, so it can answer each writer as
+ * One of a broker's {@link PartitionJournals}. It implements Akka's journal protocol itself, so it can answer each writer as
  * soon as its write is done. A plugin that extends Akka's {@code AsyncWriteJournal} answers all writers in the order of
  * their requests, so one slow write delays the answers to all.
  *
- * <p>This actor only keeps the order of each partition's work, so that different partitions are written side by side. A
- * write into the page cache is a task of its own on the actors' threads. Flushing is a separate step of the replica.
+ * <p>This actor keeps the order of each partition's work, and copies small appends into the write cache. A write into the page
+ * cache is a task of its own on the actors' threads. Flushing is a separate step of the replica.
  * Everything else runs on the blocking pool, including a write that begins a file or may have to wait for a flush.
  */
 public final class PartitionJournalActor extends AbstractActor {
@@ -57,20 +55,6 @@ public final class PartitionJournalActor extends AbstractActor {
         this.checkpoints = new OrderedWork(blocking);
     }
 
-    /** The configuration section with which Akka starts this journal in a data directory. */
-    public static Config section(Path dir) {
-        return ConfigFactory.parseMap(Map.of(
-                "class",
-                PartitionJournalActor.class.getName(),
-                "dir",
-                dir.toString(),
-                "blocking-dispatcher",
-                "barnabas.journal-blocking-dispatcher",
-                // Opening a log after a crash can take long, and replays no event meanwhile.
-                "recovery-event-timeout",
-                "120s"));
-    }
-
     @Override
     public Receive createReceive() {
         return receiveBuilder()
@@ -83,31 +67,51 @@ public final class PartitionJournalActor extends AbstractActor {
 
     /** All writes of one request come from one persistent actor. */
     private void write(WriteMessages request) {
-        List<PersistentRepr> events = new ArrayList<>();
-        CollectionConverters.asJava(request.messages()).forEach(message -> {
-            if (message instanceof AtomicWrite write) {
-                events.addAll(CollectionConverters.asJava(write.payload()));
+        List<PersistentRepr> events = new ArrayList<>(1);
+        for (var messages = request.messages().iterator(); messages.hasNext(); ) {
+            if (messages.next() instanceof AtomicWrite write) {
+                for (var payload = write.payload().iterator(); payload.hasNext(); ) {
+                    events.add(payload.next());
+                }
             }
-        });
+        }
         if (events.isEmpty()) {
             answer(request, null);
             return;
         }
         String persistenceId = events.get(0).persistenceId();
         JournaledPartition partition = partitions.get(persistenceId);
+        long requestedNanos = System.nanoTime();
+        JournaledPartition.Cost cost = partition == null || !work.isIdle(persistenceId)
+                ? JournaledPartition.Cost.MAY_WAIT
+                : partition.costOf(events);
+        if (cost == JournaledPartition.Cost.MEMORY) {
+            answer(request, appendNow(partition, events, requestedNanos));
+            return;
+        }
         CompletableFuture<Integer> written = new CompletableFuture<>();
         written.whenComplete((bytes, failure) -> answer(request, failure));
-        long requestedNanos = System.nanoTime();
         Callable<Integer> write = () -> append(partition, events, requestedNanos);
-        if (work.isIdle(persistenceId) && (partition == null || partition.appendsAtOnce(events))) {
+        if (cost == JournaledPartition.Cost.PAGE_CACHE) {
             work.submit(persistenceId, write, written, context().dispatcher());
         } else {
             work.submit(persistenceId, write, written);
         }
     }
 
+    /** Returns the failure, or null. */
+    private @Nullable Exception appendNow(
+            @Nullable JournaledPartition partition, List<PersistentRepr> events, long requestedNanos) {
+        try {
+            append(partition, events, requestedNanos);
+            return null;
+        } catch (IOException | RuntimeException failure) {
+            return failure;
+        }
+    }
+
     private int append(@Nullable JournaledPartition partition, List<PersistentRepr> events, long requestedNanos)
-            throws Exception {
+            throws IOException {
         if (partition == null) {
             throw JournaledPartition.notOpen(events.get(0).persistenceId());
         }
@@ -116,21 +120,22 @@ public final class PartitionJournalActor extends AbstractActor {
         return bytes;
     }
 
-    /** Answers as Akka's own journals do: once for the whole request, then once for each of its messages, in order. */
+    /**
+     * Answers once for each message of the request, in order. Akka's own journals first say that the whole request has succeeded,
+     * which a typed persistent actor ignores.
+     */
     private void answer(WriteMessages request, @Nullable Throwable failure) {
         ActorRef writer = request.persistentActor();
         int instance = request.actorInstanceId();
-        List<PersistentEnvelope> messages = List.copyOf(CollectionConverters.asJava(request.messages()));
-        if (failure == null) {
-            writer.tell(WriteMessagesSuccessful$.MODULE$, self());
-        } else {
-            long writes =
-                    messages.stream().filter(AtomicWrite.class::isInstance).count();
-            writer.tell(new WriteMessagesFailed(failure, (int) writes), self());
+        if (failure != null) {
+            writer.tell(
+                    new WriteMessagesFailed(failure, request.messages().count(AtomicWrite.class::isInstance)), self());
         }
-        for (PersistentEnvelope message : messages) {
+        for (var messages = request.messages().iterator(); messages.hasNext(); ) {
+            PersistentEnvelope message = messages.next();
             if (message instanceof AtomicWrite write) {
-                for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
+                for (var events = write.payload().iterator(); events.hasNext(); ) {
+                    PersistentRepr event = events.next();
                     writer.tell(
                             failure == null
                                     ? new WriteMessageSuccess(event, instance)

@@ -94,10 +94,13 @@ final class AppendBatches {
     LogView.Active index(LogView before, int intervalBytes) {
         SegmentIndex index = before.activeSegment().activeIndex();
         int position = before.active().bytes();
+        boolean hasRaftControl = false;
         for (int i = 0; i < headers.size(); i++) {
             index.onBatch(headers.get(i), position, intervalBytes);
             position += headers.get(i).sizeInBytes();
+            hasRaftControl |= headers.get(i).isRaftControl();
         }
+        before.activeSegment().appended(end.endOffset(), position, hasRaftControl);
         return new LogView.Active(position, index.maxTimestamp());
     }
 

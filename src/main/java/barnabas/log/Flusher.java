@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +39,10 @@ public final class Flusher implements AutoCloseable {
      * Makes what has been appended to a log safe (rule B1): through its flush log if possible, and otherwise like
      * {@link #flush}.
      *
+     * @param owner see {@link FlushLog.Request#owner}
      * @return the offset up to which the log is safe, at least {@code upTo}
      */
-    public CompletionStage<Long> makeDurable(PartitionLog log, long upTo) {
+    public CompletionStage<Long> makeDurable(PartitionLog log, long upTo, Executor owner) {
         FlushLog flushLog = log.flushes().flushLog();
         if (flushLog == null) {
             return flush(log, upTo);
@@ -49,13 +51,18 @@ public final class Flusher implements AutoCloseable {
         if (safe >= upTo) {
             return CompletableFuture.completedFuture(safe);
         }
-        Securing request = new Securing(this, log, upTo, flushLog.counters(), new CompletableFuture<>());
+        Securing request = new Securing(this, log, upTo, owner, flushLog.counters(), new CompletableFuture<>());
         flushLog.makeDurable(request);
         return request.done();
     }
 
     private record Securing(
-            Flusher flusher, PartitionLog waiting, long upTo, FlushCounters counters, CompletableFuture<Long> done)
+            Flusher flusher,
+            PartitionLog waiting,
+            long upTo,
+            Executor owner,
+            FlushCounters counters,
+            CompletableFuture<Long> done)
             implements FlushLog.Request {
         @Override
         public CopiedLog log() {

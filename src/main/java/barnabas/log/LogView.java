@@ -249,6 +249,10 @@ public final class LogView {
     /** Finds batches that were written or verified recently, so they can be sent without being read. */
     private @Nullable WireBytes locate(int index, long offset, int maxBytes, long bound, boolean hot)
             throws IOException {
+        WireBytes recent = hot ? segments[index].betweenAppends(offset, bound, maxBytes) : null;
+        if (recent != null) {
+            return recent;
+        }
         BatchReader batches = new BatchReader(segments[index], bytes(index), bound, true);
         WireBytes cached = hot ? batches.locateInCache(offset, maxBytes) : null;
         if (cached != null) {

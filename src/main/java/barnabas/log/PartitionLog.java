@@ -231,6 +231,11 @@ public final class PartitionLog implements AutoCloseable {
         return !flushes.cached().accepts(appended) && (flushes.isFlushing() || hasCachedBytes());
     }
 
+    /** Whether an append of this size is meant for the write cache. Only a full cache lets it write a file. */
+    public boolean cachesAppend(long appended) {
+        return flushes.cached().accepts(appended);
+    }
+
     /** Completes if the write cache cannot be written out, which can happen while nobody calls this log (rule V6). */
     public CompletionStage<IOException> writeOutFailure() {
         return flushes.cached().failure();

@@ -38,6 +38,9 @@ final class Segment {
     private volatile ReadableFile content;
 
     private volatile @Nullable SegmentIndex index;
+
+    /** Null unless this process appends to the segment. */
+    private volatile @Nullable RecentAppends recent;
     /** Null as long as no transaction was aborted here. */
     private volatile @Nullable AbortedIndex aborted;
     /**
@@ -87,6 +90,29 @@ final class Segment {
 
     LazyFile writing() {
         return writing;
+    }
+
+    /** Call this BEFORE the append is published. */
+    void appended(long endOffset, int endPosition, boolean hasRaftControl) {
+        RecentAppends known = recent;
+        if (known == null) {
+            known = new RecentAppends();
+            recent = known;
+        }
+        known.add(endOffset - baseOffset, endPosition, hasRaftControl);
+    }
+
+    /** The batches for a client between two offsets, if that needs no search, and they are worth sending from their file or the cache. */
+    @Nullable FileBytes betweenAppends(long fromOffset, long toOffset, int maxBytes) {
+        RecentAppends known = recent;
+        RecentAppends.Range range =
+                known == null ? null : known.between(fromOffset - baseOffset, toOffset - baseOffset);
+        if (range == null || range.to() - range.from() > maxBytes) {
+            return null;
+        }
+        return range.to() - range.from() >= BatchReader.IN_FILE_MIN || content.isMostlyCached(range.from())
+                ? inFile(range.from(), range.to())
+                : null;
     }
 
     /** From now on, readers also see what is appended to the result. */
@@ -209,6 +235,7 @@ final class Segment {
     /** Closes the segment for appends. */
     void seal(int finalSize) {
         size = finalSize;
+        recent = null;
         SegmentIndex known = index;
         if (known != null) {
             known.seal();

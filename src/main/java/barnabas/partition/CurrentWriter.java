@@ -3,6 +3,7 @@ package barnabas.partition;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
+import akka.actor.typed.MailboxSelector;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -10,6 +11,7 @@ import barnabas.config.TopicSettings;
 import barnabas.partition.PhaseCommand.WriterEvent;
 import barnabas.partition.ReplicaEvent.Failed;
 import barnabas.partition.ReplicaEvent.WriterStopped;
+import barnabas.sockets.RunsNextMailbox;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -34,7 +36,8 @@ final class CurrentWriter implements LogAppender.Work {
     }
 
     void start(TopicSettings settings) {
-        writer = context.spawnAnonymous(storage.prepareWriter(settings, context.getSelf()));
+        writer = context.spawnAnonymous(
+                storage.prepareWriter(settings, context.getSelf()), MailboxSelector.fromConfig(RunsNextMailbox.ID));
         context.watch(writer);
     }
 

@@ -254,7 +254,10 @@ final class LogAppender {
         }
         if (!flushing && !isSuspended() && flushedEnd < writtenEnd) {
             flushing = true;
-            work.pipe(shared.flusher().makeDurable(open.log(), writtenEnd), ReplicaEvent.Flushed::new);
+            work.pipe(
+                    shared.flusher()
+                            .makeDurable(open.log(), writtenEnd, shared.system().executionContext()),
+                    ReplicaEvent.Flushed::new);
         }
         return List.of();
     }

@@ -350,9 +350,26 @@ public final class PartitionReplica {
 
     // serving
 
+    /** Each replica has its own list of a builder's cases, which is not in the processor's cache. So batches pass it by. */
     private Behavior<ReplicaCommand> serving(RaftDriver driver) {
+        Behavior<ReplicaCommand> rare = servingRare(driver);
+        return Behaviors.receive(
+                (at, command) -> switch (command) {
+                    case Produce produce -> onProduce(driver, produce);
+                    case WriterEvent now when !writer.isStale(now) -> whileServing(driver, now.event());
+                    case RaftCommand raft -> onRaft(driver, raft);
+                    default -> Behavior.interpretMessage(rare, at, command);
+                },
+                (at, signal) -> Behavior.interpretSignal(rare, at, signal));
+    }
+
+    private Behavior<ReplicaCommand> onRaft(RaftDriver driver, RaftCommand command) {
+        driver.handle(command);
+        return checkPhaseEnd(driver);
+    }
+
+    private Behavior<ReplicaCommand> servingRare(RaftDriver driver) {
         return whileOpen(driver)
-                .onMessage(Produce.class, produce -> onProduce(driver, produce))
                 .onMessage(Stop.class, stop -> handOver(driver))
                 .onMessage(Unreadable.class, found -> onUnreadable(driver, found))
                 .onMessage(CheckRepair.class, look -> repair(driver))
@@ -394,10 +411,7 @@ public final class PartitionReplica {
 
     /** What all phases with an open log do. */
     private BehaviorBuilder<ReplicaCommand> whileOpen(RaftDriver driver) {
-        return phase().onMessage(RaftCommand.class, command -> {
-                    driver.handle(command);
-                    return checkPhaseEnd(driver);
-                })
+        return phase().onMessage(RaftCommand.class, command -> onRaft(driver, command))
                 .onMessage(WriterEvent.class, now -> whileServing(driver, now.event()))
                 .onMessage(Retarget.class, changed -> {
                     target = changed;

@@ -401,10 +401,10 @@ final class RaftDriver {
 
     // requests of clients
 
-    /** Requests that are already in the mailbox share one step of consensus and one write. */
+    /** Requests that arrive during this one's write share the next step of consensus, and the next write. */
     void produce(Produce request) {
         requests.add(request, shared.links().nowMs());
-        scheduleProposal();
+        processPending();
     }
 
     private void scheduleProposal() {
@@ -483,7 +483,9 @@ final class RaftDriver {
     private void afterWrite(Input input) {
         if (input instanceof Input.Written && (!leads() || voters() == 1)) {
             outputs.answer();
-            processPending();
+            if (copies != null || requests.next() != null || requests.markers().areWaiting()) {
+                processPending();
+            }
         } else {
             input(input);
         }

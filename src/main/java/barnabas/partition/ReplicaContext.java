@@ -24,7 +24,6 @@ import java.util.function.Function;
 /**
  * What the replicas of a broker share. All parts are thread-safe.
  *
- * @param journalPluginId the journal for the data directory of this broker
  * @param diskAnswers counts the flushes and stores that have ended, to tell a busy disk from one that hangs (rule T1)
  * @param blocking runs everything that may block
  * @param founders the first voters of a partition; {@link Membership#NONE} if this data directory was not among them
@@ -38,7 +37,6 @@ import java.util.function.Function;
 public record ReplicaContext(
         ActorSystem<?> system,
         BrokerId brokerId,
-        String journalPluginId,
         DataDirectory directory,
         StateLog stateLog,
         SegmentFiles files,

@@ -11,6 +11,7 @@ import barnabas.consensus.RaftNode;
 import barnabas.consensus.ReplicaId;
 import barnabas.journal.OpenLog;
 import barnabas.journal.OpenLogs;
+import barnabas.journal.PartitionJournals;
 import barnabas.journal.PartitionPersistenceId;
 import barnabas.log.LogOptions;
 import barnabas.log.LogOrigin;
@@ -50,7 +51,7 @@ record ReplicaStorage(ReplicaContext shared, PartitionId id) {
                                 shared.flushLog()));
         return LogWriter.create(
                 PersistenceId.ofUniqueId(persistenceId().value()),
-                shared.journalPluginId(),
+                PartitionJournals.pluginIdOf(persistenceId()),
                 () -> shared.producers().createStates(id),
                 replica);
     }

@@ -56,7 +56,6 @@ import barnabas.partition.ReplicaContext;
 import barnabas.replication.ReplicationLinks;
 import barnabas.replication.TcpReplicationLinks;
 import barnabas.server.Capability.CoordinatedTopic;
-import barnabas.server.config.AkkaSettings;
 import barnabas.server.config.NodeConfig;
 import java.time.Clock;
 import java.time.Duration;
@@ -185,7 +184,6 @@ final class NodeParts {
         return new ReplicaContext(
                 system,
                 config.brokerId(),
-                AkkaSettings.JOURNAL,
                 storage.directory(),
                 storage.stateLog(),
                 storage.segmentFiles(),

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +27,18 @@ final class Worker implements Runnable {
     /** One task in four comes from the common queue if there is any, so that neither queue can starve the other. */
     private static final int COMMON_SHARE = 4;
 
+    /** So many tasks in a row may pass the queue. A batch needs five. */
+    private static final int PASSING_MAX = 8;
+
     private static final ThreadLocal<@Nullable Worker> CURRENT = new ThreadLocal<>();
 
     private final WorkerPool pool;
     private final Selector selector;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
+    /** The task that passes the queue, see {@link RunsNextMailbox}. */
+    private final AtomicReference<@Nullable Runnable> passing = new AtomicReference<>();
+
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicLong taskCount = new AtomicLong();
     private final AtomicBoolean asleep = new AtomicBoolean();
@@ -38,6 +46,8 @@ final class Worker implements Runnable {
     private final ReentrantLock selectorLock = new ReentrantLock();
     /** Counts on after a select, or else long tasks of the common queue would always be first. */
     private int turns;
+
+    private int passed;
 
     Worker(WorkerPool pool) {
         this.pool = pool;
@@ -68,9 +78,23 @@ final class Worker implements Runnable {
         return waiting.incrementAndGet();
     }
 
-    /** Moves the oldest task to another queue. Thread-safe. */
+    /** Lets a task run directly after the current one, unless another one does. Called by this worker's own thread. */
+    boolean tryToPass(Runnable task) {
+        if (passed == PASSING_MAX || passing.get() != null) {
+            return false;
+        }
+        passing.setRelease(task);
+        return true;
+    }
+
+    private @Nullable Runnable takePassing() {
+        return passing.get() == null ? null : passing.getAndSet(null);
+    }
+
+    /** Moves the task that would run next to another queue. Thread-safe. */
     boolean moveOldestTask(Queue<Runnable> to) {
-        Runnable task = take();
+        Runnable first = takePassing();
+        Runnable task = first == null ? take() : first;
         return task != null && to.add(task);
     }
 
@@ -109,7 +133,7 @@ final class Worker implements Runnable {
             if (task == null) {
                 return true;
             }
-            run(task);
+            runWithPassing(task);
             if (System.nanoTime() - began >= NANOS_PER_SELECT) {
                 break;
             }
@@ -123,6 +147,14 @@ final class Worker implements Runnable {
             task = commonFirst ? take() : pool.common().poll();
         }
         return task == null ? pool.steal() : task;
+    }
+
+    private void runWithPassing(Runnable first) {
+        for (Runnable task = first; task != null; task = takePassing()) {
+            run(task);
+            passed++;
+        }
+        passed = 0;
     }
 
     /** A task that fails must not end the worker, because its queue and its sockets would end with it. */
@@ -218,7 +250,12 @@ final class Worker implements Runnable {
         } catch (CancelledKeyException closed) {
             // The socket was closed meanwhile. Its owner finds that out when it reads.
         }
-        run((Runnable) key.attachment());
+        // StallWatch also gets here, and must leave this worker's tasks alone.
+        if (CURRENT.get() == this) {
+            runWithPassing((Runnable) key.attachment());
+        } else {
+            run((Runnable) key.attachment());
+        }
     }
 
     /** Makes the selector notice a changed interest in a socket. */

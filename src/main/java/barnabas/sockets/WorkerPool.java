@@ -69,7 +69,8 @@ public final class WorkerPool extends AbstractExecutorService {
         }
         Worker here = Worker.current();
         if (here != null && here.pool() == this) {
-            if (here.add(task) > QUEUE_LONG) {
+            boolean passes = RunsNextMailbox.isMailboxOf(task) && here.tryToPass(task);
+            if (!passes && here.add(task) > QUEUE_LONG) {
                 wakeOne();
             }
         } else {

@@ -51,22 +51,31 @@ final class JournalDriver implements AutoCloseable {
     final ActorSystem system;
     final ActorRef journal;
     private final TestKit probe;
+    private final boolean isOfPartitions;
     String writer = UUID.randomUUID().toString();
 
     JournalDriver(Config config, String plugin) {
         system = ActorSystem.create("journal", config.withFallback(ConfigFactory.load()));
         journal = Persistence.get(system).journalFor(plugin, ConfigFactory.empty());
         probe = new TestKit(system);
+        isOfPartitions = plugin.startsWith("barnabas.node.");
     }
 
     static JournalDriver open(Path dir) {
         return new JournalDriver(config(dir, "acked"), "barnabas.journal");
     }
 
-    /** The journal of a broker's partitions. */
+    /** One of the journals of a broker's partitions. */
     static JournalDriver ofPartitions(Path dir) {
-        Config section = PartitionJournalActor.section(dir).atPath("barnabas.node.journal");
-        return new JournalDriver(section.withFallback(config(dir, "acked")), "barnabas.node.journal");
+        Config section = PartitionJournals.config(dir);
+        return new JournalDriver(section.withFallback(config(dir, "acked")), "barnabas.node.journals.journal-0");
+    }
+
+    /** Sends to the journal that a broker would use for the partition. */
+    void sendToJournalOf(PartitionPersistenceId id, Object message) {
+        Persistence.get(system)
+                .journalFor(PartitionJournals.pluginIdOf(id), ConfigFactory.empty())
+                .tell(message, ActorRef.noSender());
     }
 
     static Config config(Path dir, String flush) {
@@ -118,7 +127,10 @@ final class JournalDriver implements AutoCloseable {
     List<Object> answers(List<? extends PersistentEnvelope> messages) {
         int events = messages.stream().mapToInt(PersistentEnvelope::size).sum();
         List<Object> answers = new ArrayList<>();
-        for (int i = 0; i <= events; i++) {
+        answers.add(probe.receiveOne(PATIENCE));
+        // The journal of partitions leaves out the answer for the whole message if all has gone well.
+        int count = isOfPartitions && !(answers.getFirst() instanceof WriteMessagesFailed) ? events : events + 1;
+        while (answers.size() < count) {
             answers.add(probe.receiveOne(PATIENCE));
         }
         return answers;
@@ -126,7 +138,11 @@ final class JournalDriver implements AutoCloseable {
 
     static void expectWritten(List<Object> answers, long events) {
         assertThat(answers.get(0)).isSameAs(WriteMessagesSuccessful$.MODULE$);
-        assertThat(answers.subList(1, answers.size()))
+        expectEachWritten(answers.subList(1, answers.size()), events);
+    }
+
+    static void expectEachWritten(List<Object> answers, long events) {
+        assertThat(answers)
                 .hasSize((int) events)
                 .allSatisfy(answer -> assertThat(answer)
                         .isInstanceOfSatisfying(

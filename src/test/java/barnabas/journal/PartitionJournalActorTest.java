@@ -310,11 +310,11 @@ class PartitionJournalActorTest {
         List<AtomicWrite> waits = writes(2, batch(2, 0, 1));
         journal.send(waits);
         for (int sequenceNr = 1; sequenceNr <= 3; sequenceNr++) {
-            JournalDriver.expectWritten(journal.write(writes(other, sequenceNr, batch(sequenceNr - 1, 0, 1))), 1);
+            JournalDriver.expectEachWritten(journal.write(writes(other, sequenceNr, batch(sequenceNr - 1, 0, 1))), 1);
         }
         assertThat(open(id).log().endOffset()).isEqualTo(2);
         finish.countDown();
-        JournalDriver.expectWritten(journal.answers(waits), 1);
+        JournalDriver.expectEachWritten(journal.answers(waits), 1);
         assertThat(await(start)).isEqualTo(1);
         assertThat(open(id).log().endOffset()).isEqualTo(3);
     }
@@ -379,14 +379,14 @@ class PartitionJournalActorTest {
         PartitionPersistenceId created = partition("slow");
         logs().prepare(created, opening(LogStart.NEW, disk.files()));
         journal.replay(created.value());
-        JournalDriver.expectWritten(journal.write(writes(created, 1, batch(0, 0, 1))), 1);
+        JournalDriver.expectEachWritten(journal.write(writes(created, 1, batch(0, 0, 1))), 1);
         return created;
     }
 
     /** Appends a record, and returns the name of the thread that has written it. */
     private String writtenOn(HangingDisk disk, PartitionPersistenceId partition) {
         long end = open(partition).log().endOffset();
-        JournalDriver.expectWritten(journal.write(writes(partition, end + 1, batch(end, 0, 1))), 1);
+        JournalDriver.expectEachWritten(journal.write(writes(partition, end + 1, batch(end, 0, 1))), 1);
         return disk.lastWriter();
     }
 
@@ -429,8 +429,8 @@ class PartitionJournalActorTest {
 
     private void expectAnswered(List<AtomicWrite> writes) {
         List<Object> answers = journal.answers(writes);
-        JournalDriver.expectWritten(answers, 1);
-        assertThat(((WriteMessageSuccess) answers.get(1)).persistent())
+        JournalDriver.expectEachWritten(answers, 1);
+        assertThat(((WriteMessageSuccess) answers.getFirst()).persistent())
                 .isSameAs(writes.get(0).payload().head());
     }
 
@@ -449,8 +449,8 @@ class PartitionJournalActorTest {
                 List.of(writes(1, batch(0, 0, 2)).get(0), new NonPersistentRepr("later", ActorRef.noSender()));
         journal.send(messages);
         List<Object> answers = journal.answers(messages);
-        JournalDriver.expectWritten(answers.subList(0, 2), 1);
-        assertThat(answers.get(2))
+        JournalDriver.expectEachWritten(answers.subList(0, 1), 1);
+        assertThat(answers.get(1))
                 .isInstanceOfSatisfying(
                         LoopMessageSuccess.class,
                         looped -> assertThat(looped.message()).isEqualTo("later"));
@@ -477,7 +477,7 @@ class PartitionJournalActorTest {
     }
 
     private void append(long sequenceNr, ByteBuffer... batches) {
-        JournalDriver.expectWritten(journal.write(writes(sequenceNr, batches)), batches.length);
+        JournalDriver.expectEachWritten(journal.write(writes(sequenceNr, batches)), batches.length);
     }
 
     private List<AtomicWrite> writes(long sequenceNr, ByteBuffer... batches) {

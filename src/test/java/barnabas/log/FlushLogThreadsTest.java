@@ -54,7 +54,7 @@ class FlushLogThreadsTest extends FlushLogFixture {
     private ByteBuffer appendAndWait(PartitionLog log, int valueBytes) throws Exception {
         ByteBuffer batch = Batches.batch(log.endOffset(), 0, 1, valueBytes);
         log.append(new ByteBuffer[] {batch.duplicate()}, log.endOffset());
-        assertThat(flusher.makeDurable(log, log.endOffset())
+        assertThat(flusher.makeDurable(log, log.endOffset(), Runnable::run)
                         .toCompletableFuture()
                         .get())
                 .isEqualTo(log.endOffset());
@@ -92,7 +92,7 @@ class FlushLogThreadsTest extends FlushLogFixture {
             if (random.nextInt(30) == 0) {
                 // The flush thread copies this batch while it is cut.
                 log.append(Batches.one(log.endOffset(), 0, 1, 100), log.endOffset());
-                flusher.makeDurable(log, log.endOffset());
+                flusher.makeDurable(log, log.endOffset(), Runnable::run);
                 batches.removeLast();
                 log.truncateTo(batches.size());
             }

@@ -85,7 +85,7 @@ final class SteppedFlushLog implements FlushLog.Listener {
 
     /** Asks to make the whole log safe. */
     CompletableFuture<Long> secure(PartitionLog log) {
-        return flusher.makeDurable(log, log.endOffset()).toCompletableFuture();
+        return flusher.makeDurable(log, log.endOffset(), Runnable::run).toCompletableFuture();
     }
 
     /** Runs all that a request waits for. That is never a late flush. */

@@ -17,7 +17,7 @@ import barnabas.events.Event;
 import barnabas.it.LiveFiles;
 import barnabas.journal.OpenLog;
 import barnabas.journal.OpenLogs;
-import barnabas.journal.PartitionJournalActor;
+import barnabas.journal.PartitionJournals;
 import barnabas.journal.PartitionPersistenceId;
 import barnabas.log.CleanerSettings;
 import barnabas.log.Flusher;
@@ -66,7 +66,6 @@ import org.awaitility.Awaitility;
 /** A data directory with a journal. Its replicas run without Akka's cluster sharding. */
 final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
     static final int PATIENCE_SECONDS = 20;
-    private static final String JOURNAL = "barnabas.node.journal";
     static final PartitionId ORDERS = new PartitionId("orders", 0, new Uuid(7, 7));
 
     final ActorTestKit kit;
@@ -112,7 +111,7 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
                         akka.persistence.snapshot-store.plugin = "akka.persistence.no-snapshot-store"
                         akka.actor.testkit.typed.single-expect-default = 20s
                         """)
-                .withFallback(PartitionJournalActor.section(dir).atPath(JOURNAL))
+                .withFallback(PartitionJournals.config(dir))
                 .withFallback(ConfigFactory.load()));
         DataDirectory directory = DataDirectory.open(dir, broker, Optional.empty());
         directory.raiseFormat(FeatureLevel.NEWEST);
@@ -120,7 +119,6 @@ final class ReplicaHost implements ReplicaRegistry, AutoCloseable {
         shared = new ReplicaContext(
                 kit.system(),
                 broker,
-                JOURNAL,
                 directory,
                 stateLog.log(),
                 new SegmentFiles(SegmentFiles.OPEN_MAX, new SpareSpace(dir, "partitions.spare")),

@@ -39,6 +39,9 @@ final class FetchEntry {
     private long lastStableOffset = -1;
     private long logStartOffset = -1;
     private @Nullable Registration anyChange;
+
+    /** Whether the offsets above come from a read that followed this registration. */
+    private boolean isSentSinceRegistration;
     /** Only this one wakes a reader of committed records (rule X27). */
     private @Nullable Registration stableChange;
 
@@ -73,6 +76,7 @@ final class FetchEntry {
 
     /** Has the next change of {@code replica} reported. Registrations that still wait for it are kept. */
     void register(Replica replica, IsolationLevel isolation) {
+        isSentSinceRegistration &= replica.equals(unchangedReplica());
         anyChange = renew(anyChange, replica, IsolationLevel.READ_UNCOMMITTED);
         if (isolation == IsolationLevel.READ_COMMITTED) {
             stableChange = renew(stableChange, replica, isolation);
@@ -122,8 +126,25 @@ final class FetchEntry {
         return end <= fetch.offset() && fetch.offset() <= highWatermark;
     }
 
-    /** The client gets {@code data}. */
-    void onSent(PartitionData data) {
+    /** Whether a fetch only says that the client has got all that the leader has, so that a read would find nothing. */
+    boolean confirmsLastResponse(PartitionFetch next) {
+        Replica replica = unchangedReplica();
+        return isSentSinceRegistration
+                && replica != null
+                && next.offset() == highWatermark
+                && lastStableOffset == highWatermark
+                && next.currentLeaderEpoch() == fetch.currentLeaderEpoch()
+                && next.lastFetchedEpoch() < 0
+                && replica.leads();
+    }
+
+    /**
+     * The client gets {@code data}.
+     *
+     * @param isOfLastPass false if the entry may have been registered again since the read
+     */
+    void onSent(PartitionData data, boolean isOfLastPass) {
+        isSentSinceRegistration = isOfLastPass;
         // After an error the client must learn that the partition works again, even if nothing else changed.
         boolean failed = data.errorCode() != Errors.NONE.code();
         highWatermark = failed ? -1 : data.highWatermark();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Knows which partitions of a session a fetch must read, so that a fetch costs in proportion to what has changed. A
  * partition is <i>idle</i> once a read has found the client at its end, with no change. All others are <i>due</i>. An
- * idle partition becomes due when its replica reports a change, or when a request names it. All become due when the
+ * idle partition becomes due when its replica reports a change, or when a request names another offset than its end. All become due when the
  * metadata (with topics and ACLs) or the {@link Viewer} changes, and after {@link #IDLE_MAX_NANOS}.
  *
  * <p>A fetch without a session has a watch of its own, in which all partitions stay due. Thread-safe. Replicas never
@@ -91,8 +91,13 @@ final class FetchWatch {
 
     synchronized void change(FetchEntry entry, PartitionFetch fetch) {
         version++;
+        boolean isAtEnd = entry.confirmsLastResponse(fetch);
         entry.fetch(fetch);
-        makeDue(entry);
+        if (!isAtEnd) {
+            makeDue(entry);
+        } else if (due.remove(entry)) {
+            idle.add(entry);
+        }
     }
 
     synchronized void remove(FetchEntry entry) {
@@ -172,7 +177,7 @@ final class FetchWatch {
             if (entry.mustBeReturned(result)) {
                 changedResults.add(result);
                 makeDue(entry); // another fetch of the session may have made it idle
-                entry.onSent(result.data());
+                entry.onSent(result.data(), pass.version() == version);
             }
             if (result.bytes() > 0 && due.remove(entry)) {
                 entry.order(nextOrder++);

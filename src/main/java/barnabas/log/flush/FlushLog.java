@@ -79,6 +79,12 @@ public final class FlushLog implements AutoCloseable {
     public interface Request {
         CopiedLog log();
 
+        /**
+         * The threads of the log's owner. A frame begins behind the tasks that wait there, because these may bring further
+         * requests. All its answers are one such task, so they wake one thread.
+         */
+        Executor owner();
+
         void safeUpTo(long offset);
 
         void flushOwnFiles(OwnFlush reason);

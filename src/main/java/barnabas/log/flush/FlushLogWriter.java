@@ -67,6 +67,19 @@ final class FlushLogWriter {
             }
             scheduled = true;
         }
+        runOn(request.owner(), this::start);
+    }
+
+    /** An owner that has stopped refuses tasks, and others may still wait for this one. */
+    private static void runOn(Executor owner, Runnable task) {
+        try {
+            owner.execute(task);
+        } catch (RejectedExecutionException stopped) {
+            task.run();
+        }
+    }
+
+    private void start() {
         try {
             thread.execute(this::writeWaiting);
         } catch (RejectedExecutionException closed) {
@@ -156,15 +169,21 @@ final class FlushLogWriter {
             return;
         }
         boolean written = append(file);
+        List<Copy> safe = new ArrayList<>(copies.size());
         for (Copy copy : copies) {
-            FlushLog.Request request = copy.request();
             if (written && copy.end().markSafe()) {
-                request.safeUpTo(copy.end().endOffset());
+                safe.add(copy);
             } else {
-                request.flushOwnFiles(written ? OwnFlush.NO_TOKEN : OwnFlush.UNAVAILABLE);
+                copy.request().flushOwnFiles(written ? OwnFlush.NO_TOKEN : OwnFlush.UNAVAILABLE);
             }
         }
         copies.clear();
+        if (!safe.isEmpty()) {
+            runOn(
+                    safe.getFirst().request().owner(),
+                    () -> safe.forEach(
+                            copy -> copy.request().safeUpTo(copy.end().endOffset())));
+        }
     }
 
     /**

@@ -3,7 +3,7 @@ package barnabas.server.config;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import barnabas.cluster.BrokerRoles;
-import barnabas.journal.PartitionJournalActor;
+import barnabas.journal.PartitionJournals;
 import barnabas.server.config.NodeConfig.Endpoint;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -20,9 +20,6 @@ import java.util.concurrent.Executor;
 public final class AkkaSettings {
     /** The name of the actor system. All brokers of a cluster must use the same. */
     public static final String SYSTEM = "barnabas";
-
-    /** The journal plugin for the broker's data directory. */
-    public static final String JOURNAL = "barnabas.node.journal";
 
     /** The thread pool of the broker's actors, sockets and journal. */
     public static final String DISPATCHER = "akka.actor.default-dispatcher";
@@ -45,7 +42,7 @@ public final class AkkaSettings {
         Config all = node.config();
         return ConfigFactory.parseMap(derived(node))
                 .withFallback(all.getConfig("barnabas").withOnlyPath("akka"))
-                .withFallback(PartitionJournalActor.section(dataDir).atPath(JOURNAL))
+                .withFallback(PartitionJournals.config(dataDir))
                 .withFallback(all)
                 .withFallback(ConfigFactory.defaultReferenceUnresolved())
                 .resolve();

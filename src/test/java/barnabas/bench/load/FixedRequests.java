@@ -3,6 +3,8 @@ package barnabas.bench.load;
 import barnabas.gateway.RawClient;
 import barnabas.records.BatchHeader;
 import barnabas.records.RecordBatches;
+import java.io.UncheckedIOException;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -90,6 +92,17 @@ public final class FixedRequests {
                 shape);
     }
 
+    /** With the buffers of Java's clients. */
+    private static RawClient connect(int port) {
+        RawClient client = new RawClient(port, 64 << 10);
+        try {
+            client.socket().setSendBufferSize(128 << 10);
+        } catch (SocketException closed) {
+            throw new UncheckedIOException(closed);
+        }
+        return client;
+    }
+
     /** The connections of one turn. */
     public static final class Turn implements AutoCloseable {
         private final List<Leader> leaders;
@@ -145,8 +158,8 @@ public final class FixedRequests {
         private long unread;
 
         Leader(int port, List<Integer> led, Shape shape) {
-            writes = new RawClient(port);
-            reads = new RawClient(port);
+            writes = connect(port);
+            reads = connect(port);
             partitions = new ArrayList<>(led);
             moved = new TreeSet<>(led);
             batches = Math.min(shape.batches(), led.size());

@@ -65,7 +65,18 @@ class IncrementalFetchTest {
         assertThat(withRecords(session.poll())).containsExactly(7);
         assertThat(session.poll(at(7, 1))).isEmpty();
         assertThat(session.poll()).isEmpty();
-        assertThat(session.reads() - before).isEqualTo(2);
+        assertThat(session.reads() - before).isEqualTo(1);
+    }
+
+    @Test
+    void aRecordThatArrivesBeforeTheClientConfirmsTheLastOneIsSent() {
+        session.idle().produce(7);
+        assertThat(withRecords(session.poll())).containsExactly(7);
+        session.produce(7);
+        assertThat(withRecords(session.poll(at(7, 1)))).containsExactly(7);
+        assertThat(session.poll(at(7, 2))).isEmpty();
+        session.produce(7);
+        assertThat(withRecords(session.poll())).containsExactly(7);
     }
 
     @Test
