@@ -218,13 +218,19 @@ abstract class EnvelopeWriter<K, V, P> implements ClientActor.Client {
     }
 
     private void report(Slot<K, V, P> slot) {
-        outbound.execute(() -> {
-            if (!parts.plugins().interceptors().isEmpty()) {
+        if (parts.plugins().interceptors().isEmpty()) {
+            reportNow(slot);
+        } else {
+            outbound.execute(() -> {
                 slot.parts().forEach(part -> intercept(slot, part));
-            }
-            slot.finish();
-            listener.onDone(slot);
-        });
+                reportNow(slot);
+            });
+        }
+    }
+
+    private void reportNow(Slot<K, V, P> slot) {
+        slot.finish();
+        listener.onDone(slot);
     }
 
     private void intercept(Slot<K, V, P> slot, Slot<K, V, P>.Part part) {

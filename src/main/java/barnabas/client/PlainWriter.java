@@ -1,12 +1,20 @@
 package barnabas.client;
 
+import barnabas.client.produce.OutgoingRecord;
+import java.util.function.Consumer;
+
 /** Writes envelopes outside of transactions. It writes what it has accepted, however its stream ends. */
 final class PlainWriter<K, V, P> extends EnvelopeWriter<K, V, P> {
     private final SenderParts sender;
 
+    // Created once, because that is slow in a short run, in which Java does not optimize it away.
+    private final Consumer<OutgoingRecord> send;
+    private final Consumer<Slot<K, V, P>> finish = this::finish;
+
     PlainWriter(Parts<K, V> parts, Listener<K, V, P> listener) {
         super(parts, listener);
         this.sender = new SenderParts(actor(), parts.resolved(), this::stop, null, () -> {});
+        this.send = sender::send;
     }
 
     @Override
@@ -16,7 +24,7 @@ final class PlainWriter<K, V, P> extends EnvelopeWriter<K, V, P> {
 
     @Override
     void onEnvelope(Slot<K, V, P> slot) {
-        slot.send(sender::send, this::finish);
+        slot.send(send, finish);
     }
 
     @Override

@@ -46,7 +46,9 @@ final class RecordEncoder<K, V> {
             return;
         }
         Header[] headers = record.headers().toArray();
-        Arrays.setAll(headers, i -> new RecordHeader(headers[i].key(), copy(headers[i].value())));
+        for (int i = 0; i < headers.length; i++) {
+            headers[i] = new RecordHeader(headers[i].key(), copy(headers[i].value()));
+        }
         int size = BatchBuilder.sizeAtMost(key, value, headers);
         Slot<K, V, P>.Part part = slot.add(record, key, value, size);
         if (size > options.requestBytesMax()) {

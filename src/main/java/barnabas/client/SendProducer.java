@@ -1,18 +1,19 @@
 package barnabas.client;
 
 import akka.Done;
+import akka.NotUsed;
 import akka.actor.ClassicActorSystemProvider;
 import barnabas.client.ProducerMessage.Envelope;
 import barnabas.client.ProducerMessage.Result;
 import barnabas.client.ProducerMessage.Results;
 import barnabas.client.net.ClientRuntime;
-import java.util.Map;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,15 @@ import org.jspecify.annotations.Nullable;
  * <p>The callbacks of the results run in threads of the client, and may block, even for another result.
  */
 public final class SendProducer<K, V> {
+    /** What has become of one record of {@link #sendEach}. */
+    public sealed interface Outcome {
+        /** The record is acknowledged. */
+        record Written(RecordMetadata metadata) implements Outcome {}
+
+        /** The advice of the failure says whether the record may have been written. */
+        record Failed(ClientException failure) implements Outcome {}
+    }
+
     private final ClientRuntime runtime;
     private final ProducerSettings<K, V> settings;
     private final CompletableFuture<ProducerSettings<K, V>> enriched;
@@ -39,7 +49,6 @@ public final class SendProducer<K, V> {
 
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
-    private final Map<Slot<K, V, Object>, Runnable> reports = new ConcurrentHashMap<>();
 
     // Only used in the queue `sending`.
     private EnvelopeWriter.@Nullable Parts<K, V> parts;
@@ -85,26 +94,71 @@ public final class SendProducer<K, V> {
      * have been written, and sending the envelope again would write them twice.
      */
     public <P> CompletionStage<Results<K, V, P>> sendEnvelope(Envelope<K, V, P> envelope) {
+        return accept(result -> {
+            Slot<K, V, P> slot = encode(envelope);
+            slot.afterResult(() -> report(() -> complete(result, slot)));
+            write(writer(), slot);
+        });
+    }
+
+    /**
+     * Writes each record as {@link #send} does, in their order, and costs less. The list counts as one envelope. The result has an
+     * outcome for each record, and completes when all are known. It only fails if none of the records was sent.
+     */
+    public CompletionStage<List<Outcome>> sendEach(List<ProducerRecord<K, V>> records) {
+        List<ProducerRecord<K, V>> fixed = List.copyOf(records);
+        return accept(result -> {
+            List<Slot<K, V, NotUsed>> slots = new ArrayList<>(fixed.size());
+            for (ProducerRecord<K, V> record : fixed) {
+                slots.add(encode(ProducerMessage.single(record)));
+            }
+            EnvelopeWriter<K, V, Object> to = writer();
+            AtomicInteger open = new AtomicInteger(slots.size() + 1); // one more, so that an empty list ends too
+            Runnable countDown = () -> {
+                if (open.decrementAndGet() == 0) {
+                    report(() -> result.complete(
+                            slots.stream().map(SendProducer::outcome).toList()));
+                }
+            };
+            for (Slot<K, V, NotUsed> slot : slots) {
+                slot.afterResult(countDown);
+                write(to, slot);
+            }
+            countDown.run();
+        });
+    }
+
+    private static Outcome outcome(Slot<?, ?, ?> slot) {
+        ClientException failure = slot.failure();
+        return failure == null ? new Outcome.Written(slot.metadata(0)) : new Outcome.Failed(failure);
+    }
+
+    /** @param write runs in the queue {@code sending}, and must lead to one {@link #report} unless it throws */
+    private <R> CompletionStage<R> accept(Consumer<CompletableFuture<R>> write) {
         int max = settings.parallelism();
         if (accepted.getAndUpdate(count -> Math.min(count + 1, max)) >= max) {
             return CompletableFuture.failedFuture(
                     ClientException.retry("parallelism=" + max + " envelopes are already in progress"));
         }
-        CompletableFuture<Results<K, V, P>> result = new CompletableFuture<>();
-        sending.execute(() -> write(envelope, result));
+        CompletableFuture<R> result = new CompletableFuture<>();
+        sending.execute(() -> {
+            try {
+                requireOpen();
+                write.accept(result);
+            } catch (RuntimeException | Error refusal) {
+                report(() -> result.completeExceptionally(ClientException.unwrapped(refusal)));
+            }
+        });
         return result;
     }
 
+    private <P> Slot<K, V, P> encode(Envelope<K, V, P> envelope) {
+        return parts().encoder().encode(envelope);
+    }
+
     @SuppressWarnings("unchecked") // the writer does not look at what an envelope passes through
-    private <P> void write(Envelope<K, V, P> envelope, CompletableFuture<Results<K, V, P>> result) {
-        try {
-            EnvelopeWriter<K, V, Object> to = writer();
-            Slot<K, V, P> slot = parts().encoder().encode(envelope);
-            reports.put((Slot<K, V, Object>) slot, () -> complete(result, slot));
-            to.write((Slot<K, V, Object>) slot);
-        } catch (RuntimeException | Error refusal) {
-            report(() -> result.completeExceptionally(ClientException.unwrapped(refusal)));
-        }
+    private void write(EnvelopeWriter<K, V, Object> to, Slot<K, V, ?> slot) {
+        to.write((Slot<K, V, Object>) slot);
     }
 
     private static <K, V, P> void complete(CompletableFuture<Results<K, V, P>> result, Slot<K, V, P> slot) {
@@ -130,15 +184,18 @@ public final class SendProducer<K, V> {
         return parts;
     }
 
-    private EnvelopeWriter<K, V, Object> writer() {
+    private void requireOpen() {
         if (refusing) {
             throw ClientException.giveUp("the producer is closed", null);
         }
+    }
+
+    private EnvelopeWriter<K, V, Object> writer() {
         if (writer == null || writer.hasStopped()) {
             writer = new PlainWriter<>(parts(), new EnvelopeWriter.Listener<>() {
                 @Override
                 public void onDone(Slot<K, V, Object> slot) {
-                    report(Objects.requireNonNull(reports.remove(slot)));
+                    slot.afterResult().run();
                 }
 
                 @Override

@@ -31,6 +31,7 @@ final class Slot<K, V, P> {
     private int unanswered;
     private long bytes;
     private @Nullable ClientException failure;
+    private Runnable afterResult = () -> {};
     private volatile boolean skipped;
     private volatile boolean done;
 
@@ -159,6 +160,15 @@ final class Slot<K, V, P> {
         done = true;
     }
 
+    /** What the owner wants to do with the result. Set this before the slot goes to its writer. */
+    void afterResult(Runnable step) {
+        afterResult = step;
+    }
+
+    Runnable afterResult() {
+        return afterResult;
+    }
+
     boolean isDone() {
         return done;
     }
@@ -178,7 +188,7 @@ final class Slot<K, V, P> {
         return new PassThroughResult<>(envelope.passThrough());
     }
 
-    private RecordMetadata metadata(int index) {
+    RecordMetadata metadata(int index) {
         return Objects.requireNonNull(parts.get(index).metadata, "the record has no result yet");
     }
 }

@@ -32,9 +32,14 @@ final class BatchCursor {
 
     /** Starts before the batch at {@code from}, and sees nothing at or beyond {@code limit}. */
     BatchCursor(ReadableFile file, int from, int limit, int chunkBytes) {
+        this(file, from, limit, ByteBuffer.allocate(Math.max(BatchHeader.SIZE, Math.min(chunkBytes, limit - from))));
+    }
+
+    /** @param chunk nobody else may use it while this cursor does */
+    BatchCursor(ReadableFile file, int from, int limit, ByteBuffer chunk) {
         this.file = file;
         this.limit = limit;
-        this.chunk = ByteBuffer.allocate(Math.max(BatchHeader.SIZE, Math.min(chunkBytes, limit - from)));
+        this.chunk = chunk;
         chunk.limit(0);
         this.position = from;
         this.chunkAt = from;

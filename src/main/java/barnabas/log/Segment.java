@@ -437,6 +437,10 @@ final class Segment {
         return new BatchCursor(content, from, limit, BatchCursor.HEADER_CHUNK);
     }
 
+    BatchCursor cursor(int from, int limit, ByteBuffer chunk) {
+        return new BatchCursor(content, from, limit, chunk);
+    }
+
     /** Walks the headers from an index row below an offset on. Null unless they are in the write cache. */
     @Nullable BatchCursor cachedCursor(long offset, int limit) throws IOException {
         if (!content.isMostlyCached(limit)) {

@@ -22,6 +22,10 @@ final class VerifyingReader {
         }
     }
 
+    /** Outside the heap, so that the bytes are copied once. The pools that read have few threads, and no batch leaves {@link #find}. */
+    private static final ThreadLocal<ByteBuffer> CHUNK =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BatchCursor.WHOLE_CHUNK));
+
     private final Segment segment;
     private final int limit;
     private final long maxOffset;
@@ -79,7 +83,7 @@ final class VerifyingReader {
      * requested offset.
      */
     private @Nullable Range find(long offset, int maxBytes, boolean minOneBatch) throws IOException {
-        BatchCursor batches = segment.wholeCursor(segment.floorPosition(offset, limit), limit);
+        BatchCursor batches = segment.cursor(segment.floorPosition(offset, limit), limit, CHUNK.get());
         int from = -1;
         int last = -1;
         BatchHeader newest = null;

@@ -1,5 +1,6 @@
 package barnabas.client;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.ActorSystem;
@@ -93,6 +94,23 @@ class SendProducerTest {
         var sent = producer.send(RECORD);
         producer.close();
         assertThat(advice(sent)).isEqualTo(Advice.RETRY);
+    }
+
+    @Test
+    void eachRecordOfAListHasItsOwnOutcome() throws Exception {
+        server.script(ApiKeys.METADATA, request -> null);
+        var producer = SendProducer.create(
+                settings().withProperty("max.request.size", "1000").withCloseTimeout(Duration.ofMillis(50)), system);
+        var tooLarge = new ProducerRecord<>("orders", 0, "key", "x".repeat(2000));
+        var none = producer.sendEach(List.of());
+        var sent = producer.sendEach(List.of(RECORD, tooLarge, RECORD));
+        producer.close();
+        assertThat(none.toCompletableFuture().get(1, TimeUnit.MINUTES)).isEmpty();
+        assertThat(sent.toCompletableFuture().get(1, TimeUnit.MINUTES))
+                .extracting(outcome ->
+                        ((SendProducer.Outcome.Failed) outcome).failure().advice())
+                .containsExactly(Advice.RETRY, Advice.GIVE_UP, Advice.RETRY);
+        assertThat(advice(producer.sendEach(List.of(RECORD)))).isEqualTo(Advice.GIVE_UP);
     }
 
     @Test

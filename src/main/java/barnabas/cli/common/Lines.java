@@ -17,13 +17,20 @@ public final class Lines implements Closeable {
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final InputStream in;
+    private final Runnable beforeRead;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int position;
     private int limit;
     private long count;
 
     public Lines(InputStream in) {
+        this(in, () -> {});
+    }
+
+    /** @param beforeRead runs whenever {@link #next} may have to wait for the input */
+    public Lines(InputStream in, Runnable beforeRead) {
         this.in = in;
+        this.beforeRead = beforeRead;
     }
 
     /**
@@ -55,7 +62,7 @@ public final class Lines implements Closeable {
 
     /** Reads a line that does not end within the buffer. */
     private byte[] readLongLine() throws IOException {
-        var line = new ByteArrayOutputStream(2 * BUFFER_BYTES);
+        var line = new ByteArrayOutputStream();
         do {
             int end = newline();
             line.write(buffer, position, end - position);
@@ -88,6 +95,7 @@ public final class Lines implements Closeable {
     }
 
     private boolean fill() throws IOException {
+        beforeRead.run();
         position = 0;
         limit = Math.max(0, in.read(buffer));
         return limit > 0;

@@ -71,6 +71,8 @@ public class ManagementAddress {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
+    private @Nullable HttpClient client;
+
     /**
      * The response of the management port.
      *
@@ -185,11 +187,7 @@ public class ManagementAddress {
 
     private <T> HttpResponse<T> send(HttpRequest.Builder request, BodyHandler<T> body) throws InterruptedException {
         try {
-            HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_MAX);
-            if (isEncrypted()) {
-                client.sslContext(Trust.of(withOverrides(clientConfig()), ca));
-            }
-            return client.build().send(request.build(), body);
+            return client().send(request.build(), body);
         } catch (SSLException e) {
             if (String.valueOf(e.getMessage()).contains("nrecognized SSL message")) {
                 throw CommandFailure.failed(address + " does not use TLS: write http:// before it.", e);
@@ -211,6 +209,18 @@ public class ManagementAddress {
                             + " another with --management HOST:PORT.",
                     e);
         }
+    }
+
+    /** All requests of a command share its connection and its thread. Both end with the process. */
+    private synchronized HttpClient client() {
+        if (client == null) {
+            HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(CONNECT_MAX);
+            if (isEncrypted()) {
+                builder.sslContext(Trust.of(withOverrides(clientConfig()), ca));
+            }
+            client = builder.build();
+        }
+        return client;
     }
 
     private static JsonNode parse(String body) {

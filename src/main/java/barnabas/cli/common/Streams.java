@@ -9,13 +9,13 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -87,11 +87,11 @@ public final class Streams implements AutoCloseable {
     }
 
     /** The function with which a {@code LineSender} sends. */
-    public Function<ProducerRecord<byte[], byte[]>, CompletionStage<RecordMetadata>> sender() {
+    public Function<List<ProducerRecord<byte[], byte[]>>, CompletionStage<List<SendProducer.Outcome>>> sender() {
         // SendProducer refuses records above its limit. LineSender waits at its own limit, but may see an
         // acknowledgement a moment before SendProducer counts it. So the limit here is twice as high.
         int refusing = 2 * SendWindow.LINES_MAX;
-        return SendProducer.create(producerSettings().withParallelism(refusing), system)::send;
+        return SendProducer.create(producerSettings().withParallelism(refusing), system)::sendEach;
     }
 
     /**

@@ -3,6 +3,7 @@ package barnabas.cli.common;
 import barnabas.events.Printable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Formats text in columns. Each column is as wide as its widest cell, with two spaces between columns. Cells are made
@@ -34,12 +35,14 @@ public final class Table {
 
     @Override
     public String toString() {
+        int[] widths =
+                IntStream.range(0, rows.getFirst().size()).map(this::width).toArray();
         var text = new StringBuilder();
         for (List<String> row : rows) {
             var line = new StringBuilder();
             for (int column = 0; column < row.size(); column++) {
                 String cell = row.get(column);
-                line.append(cell).append(" ".repeat(width(column) - cell.length() + 2));
+                line.append(cell).append(" ".repeat(widths[column] - cell.length() + 2));
             }
             text.append(line.toString().stripTrailing()).append('\n');
         }

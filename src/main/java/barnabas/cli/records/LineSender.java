@@ -4,8 +4,11 @@ import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.ErrorMessages;
 import barnabas.cli.common.SendWindow;
 import barnabas.client.SendProducer;
+import barnabas.client.SendProducer.Outcome;
 import barnabas.input.ShellWords;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -15,6 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,25 +27,30 @@ import org.jspecify.annotations.Nullable;
  * line is written out of order.
  */
 final class LineSender {
+    private static final int COLLECTED_MAX = 500;
+
     private record FailedLine(long line, Throwable cause) {}
 
-    private final Function<ProducerRecord<byte[], byte[]>, CompletionStage<RecordMetadata>> producer;
+    private final Function<List<ProducerRecord<byte[], byte[]>>, CompletionStage<List<Outcome>>> producer;
     private final String topic;
     private final Executor acknowledgements;
     private final ObjLongConsumer<RecordMetadata> acknowledged;
     private final SendWindow window = new SendWindow(System.nanoTime());
+    /** Only the sending thread uses it. */
+    private List<ProducerRecord<byte[], byte[]>> collected = new ArrayList<>();
+
     private long sent;
     private long written;
     private long maybeWritten;
     private @Nullable FailedLine firstFailed;
 
     /**
-     * @param producer such as {@link SendProducer#send}
+     * @param producer such as {@link SendProducer#sendEach}
      * @param acknowledgements runs the handling of acknowledgements
      * @param acknowledged gets the metadata and the number, from 0, of each written line
      */
     LineSender(
-            Function<ProducerRecord<byte[], byte[]>, CompletionStage<RecordMetadata>> producer,
+            Function<List<ProducerRecord<byte[], byte[]>>, CompletionStage<List<Outcome>>> producer,
             String topic,
             Executor acknowledgements,
             ObjLongConsumer<RecordMetadata> acknowledged) {
@@ -58,15 +67,42 @@ final class LineSender {
      * @throws CommandFailure if this line or an earlier one could not be written
      */
     void send(KeyedLine line, @Nullable Integer partition) throws InterruptedException {
-        byte[] key = line.key();
-        int bytes = line.value().length + (key == null ? 0 : key.length);
-        long number = acquireWindow(bytes);
-        if (number < 0) {
+        collect(line, partition, List.of());
+        flush();
+    }
+
+    /** Like {@link #send}, but the line may wait for {@link #flush}, because lines cost less together. */
+    void collect(KeyedLine line, @Nullable Integer partition, List<Header> headers) throws InterruptedException {
+        var record = new ProducerRecord<>(topic, partition, line.key(), line.value(), headers);
+        if (!acquireWindow(bytesOf(record))) {
             finish();
         }
-        producer.apply(new ProducerRecord<>(topic, partition, key, line.value()))
-                .whenCompleteAsync(
-                        (metadata, failure) -> onAcknowledged(number, bytes, metadata, failure), acknowledgements);
+        collected.add(record);
+        if (collected.size() == COLLECTED_MAX) {
+            flush();
+        }
+    }
+
+    private static int bytesOf(ProducerRecord<byte[], byte[]> record) {
+        return record.value().length + (record.key() == null ? 0 : record.key().length);
+    }
+
+    /** Hands the collected lines to the producer, unless an earlier line has failed. It never waits for the broker. */
+    synchronized void flush() {
+        List<ProducerRecord<byte[], byte[]>> records = collected;
+        if (records.isEmpty()) {
+            return;
+        }
+        collected = new ArrayList<>();
+        long first = sent - records.size();
+        if (firstFailed == null) {
+            producer.apply(records)
+                    .whenCompleteAsync(
+                            (outcomes, failure) -> onAnswered(first, records, outcomes, failure), acknowledgements);
+        } else {
+            sent = first;
+            release(records);
+        }
     }
 
     /**
@@ -75,6 +111,7 @@ final class LineSender {
      * @throws CommandFailure if a line could not be written
      */
     synchronized void finish() throws InterruptedException {
+        flush();
         while (!window.isEmpty()) {
             wait();
         }
@@ -97,41 +134,68 @@ final class LineSender {
         return written;
     }
 
-    /** Waits until the next line may be sent, and returns its number. Returns -1 if an earlier line has failed. */
-    private synchronized long acquireWindow(int bytes) throws InterruptedException {
+    /** Waits until the next line may be sent. Returns false if an earlier line has failed. */
+    private synchronized boolean acquireWindow(int bytes) throws InterruptedException {
         while (firstFailed == null && !window.hasRoomFor(bytes)) {
-            wait();
-        }
-        if (firstFailed != null) {
-            return -1;
-        }
-        window.onSent(bytes);
-        return sent++;
-    }
-
-    private void onAcknowledged(long line, int bytes, @Nullable RecordMetadata metadata, @Nullable Throwable failure) {
-        Throwable cause = failure;
-        if (metadata != null) {
-            try {
-                acknowledged.accept(metadata, line);
-            } catch (RuntimeException unheard) {
-                cause = unheard;
+            if (collected.isEmpty()) {
+                wait();
+            } else {
+                flush();
             }
         }
-        recordResult(line, bytes, cause);
+        if (firstFailed != null) {
+            return false;
+        }
+        window.onSent(bytes);
+        sent++;
+        return true;
     }
 
-    private synchronized void recordResult(long line, int bytes, @Nullable Throwable cause) {
-        window.onAnswered(bytes, System.nanoTime());
-        if (cause == null) {
-            written++;
-        } else {
-            maybeWritten += ErrorMessages.isOutcomeUnknown(cause) ? 1 : 0;
-            if (firstFailed == null || line < firstFailed.line()) {
-                firstFailed = new FailedLine(line, cause);
+    private void onAnswered(
+            long first,
+            List<ProducerRecord<byte[], byte[]>> records,
+            @Nullable List<Outcome> outcomes,
+            @Nullable Throwable failureOfAll) {
+        List<FailedLine> failed = new ArrayList<>();
+        for (int index = 0; index < records.size(); index++) {
+            Throwable cause = outcomes == null ? failureOfAll : report(outcomes.get(index), first + index);
+            if (cause != null) {
+                failed.add(new FailedLine(first + index, cause));
+            }
+        }
+        recordResults(records, failed);
+    }
+
+    /** Returns why the line does not count as written, or null. */
+    private @Nullable Throwable report(Outcome outcome, long line) {
+        try {
+            return switch (outcome) {
+                case Outcome.Failed(var failure) -> failure;
+                case Outcome.Written(var metadata) -> {
+                    acknowledged.accept(metadata, line);
+                    yield null;
+                }
+            };
+        } catch (RuntimeException unheard) {
+            return unheard;
+        }
+    }
+
+    private synchronized void recordResults(List<ProducerRecord<byte[], byte[]>> records, List<FailedLine> failed) {
+        release(records);
+        written += records.size() - failed.size();
+        for (FailedLine line : failed) {
+            maybeWritten += ErrorMessages.isOutcomeUnknown(line.cause()) ? 1 : 0;
+            if (firstFailed == null || line.line() < firstFailed.line()) {
+                firstFailed = line;
             }
         }
         notifyAll();
+    }
+
+    private void release(List<ProducerRecord<byte[], byte[]>> records) {
+        long nowNanos = System.nanoTime();
+        records.forEach(record -> window.onAnswered(bytesOf(record), nowNanos));
     }
 
     private String sentence(FailedLine first) {

@@ -18,9 +18,7 @@ import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -110,12 +108,9 @@ public final class ProduceCommand extends KafkaCommand {
         try (Streams streams = connection.streams();
                 var progress = new Progress(terminal, "Sending", -1, !terminal.inIsTerminal() && !verbose)) {
             var sender = new LineSender(
-                    withHeaders(streams.sender(), headers),
-                    topic,
-                    acknowledgements,
-                    verbose ? orderedPrinter() : (written, line) -> {});
+                    streams.sender(), topic, acknowledgements, verbose ? orderedPrinter() : (written, line) -> {});
             var chosen = new ChosenPartition(streams);
-            var lines = new Lines(terminal.in());
+            var lines = new Lines(terminal.in(), sender::flush);
             var saved = new EncodingWarnings(terminal.err());
             long number = 0;
             try {
@@ -132,7 +127,7 @@ public final class ProduceCommand extends KafkaCommand {
                     }
                     var keyed = encoder.apply(
                             separator == null ? KeyedLine.withoutKey(line) : KeyedLine.split(line, separator));
-                    sender.send(keyed, chosen.of(keyed, sender.sent()));
+                    sender.collect(keyed, chosen.of(keyed, sender.sent()), headers);
                     progress.update(sender.written());
                 }
             } catch (LineEncoding.UnfitLineException unfit) {
@@ -161,14 +156,6 @@ public final class ProduceCommand extends KafkaCommand {
         }
         byte[] millis = Long.toString(duration.toMillis()).getBytes(StandardCharsets.US_ASCII);
         return List.of(new RecordHeader(DELIVER_AFTER, millis));
-    }
-
-    private static <R> Function<ProducerRecord<byte[], byte[]>, R> withHeaders(
-            Function<ProducerRecord<byte[], byte[]>, R> send, List<Header> headers) {
-        return record -> {
-            headers.forEach(record.headers()::add);
-            return send.apply(record);
-        };
     }
 
     /** A daemon thread, so that it does not keep the process alive. */

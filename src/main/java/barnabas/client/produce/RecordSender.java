@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -56,6 +57,7 @@ public final class RecordSender {
 
     private long bufferedBytes;
     private boolean flushing;
+    private final Function<TopicPartition, PartitionState> newState = this::newState;
     private boolean drainDue;
     private @Nullable Cancellable tick;
     private @Nullable Cancellable linger;
@@ -179,12 +181,14 @@ public final class RecordSender {
         Integer given = record.partition();
         int partition =
                 given != null ? given : partitioner.partition(record.topic(), topic, record.key(), record.weight());
-        PartitionState state = partitionStates.computeIfAbsent(
-                new TopicPartition(record.topic(), partition),
-                key -> new PartitionState(new PartitionQueue(key, options), backoffs.get()));
+        PartitionState state = partitionStates.computeIfAbsent(new TopicPartition(record.topic(), partition), newState);
         state.queue.append(record, loop.nowMs());
         startTick();
         drainSoon();
+    }
+
+    private PartitionState newState(TopicPartition partition) {
+        return new PartitionState(new PartitionQueue(partition, options), backoffs.get());
     }
 
     /** Sends once for all records that arrive together, so that they share a batch even without lingering. */

@@ -19,6 +19,7 @@ import barnabas.management.http.StreamSlots;
 import barnabas.management.messages.RangeReader.Range;
 import barnabas.metadata.PartitionImage;
 import barnabas.metadata.TopicImage;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,8 @@ final class Downloads {
 
     private static final ContentType JSON_LINES = ContentTypes.parse("application/jsonl");
     private static final int CHUNK_BYTES = 64 * 1024;
+    /** A line waits this long for others. Each chunk costs two changes of the thread, and a system call. */
+    private static final Duration CHUNK_WITHIN = Duration.ofMillis(200);
     /** Breaking off a connection discards what its socket has not sent yet. */
     private static final Duration LAST_LINE_WITHIN = Duration.ofSeconds(1);
 
@@ -110,12 +113,20 @@ final class Downloads {
                             return lastLine(failed);
                         })
                         .build())
-                .batchWeighted(CHUNK_BYTES, line -> (long) line.size(), line -> line, ByteString::concat)
+                .groupedWeightedWithin(CHUNK_BYTES, line -> (long) line.size(), CHUNK_WITHIN)
+                .map(Downloads::joined)
                 .async(MessageReader.BLOCKING_DISPATCHER, 1)
                 .concatLazy(Source.lazySource(
                         () -> Source.from(Stream.ofNullable(failure.get()).toList())
                                 .initialDelay(failure.get() == null ? Duration.ZERO : LAST_LINE_WITHIN)
                                 .flatMapConcat(failed -> Source.<ByteString>failed(failed))));
+    }
+
+    private static ByteString joined(List<ByteString> lines) {
+        ByteBuffer chunk =
+                ByteBuffer.allocate(lines.stream().mapToInt(ByteString::size).sum());
+        lines.forEach(line -> line.copyToBuffer(chunk));
+        return ByteString.fromArrayUnsafe(chunk.array());
     }
 
     private static ByteString lastLine(Throwable failure) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import barnabas.cli.common.CommandFailure;
 import barnabas.cli.common.SendWindow;
 import barnabas.client.ClientFailures;
+import barnabas.client.SendProducer.Outcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -20,12 +21,13 @@ import org.junit.jupiter.api.Test;
 class LineSenderTest {
     private static final KeyedLine LINE = KeyedLine.withoutKey(new byte[] {'x'});
     private static final TopicPartition P0 = new TopicPartition("orders", 0);
+    private static final Outcome WRITTEN = new Outcome.Written(new RecordMetadata(P0, 0, 0, 0, -1, 1));
 
-    private final List<CompletableFuture<RecordMetadata>> asked = new ArrayList<>();
+    private final List<CompletableFuture<List<Outcome>>> asked = new ArrayList<>();
     private final List<Long> acknowledged = new ArrayList<>();
     private final LineSender sender = new LineSender(
-            record -> {
-                var answer = new CompletableFuture<RecordMetadata>();
+            records -> {
+                var answer = new CompletableFuture<List<Outcome>>();
                 asked.add(answer);
                 return answer;
             },
@@ -79,6 +81,24 @@ class LineSenderTest {
     }
 
     @Test
+    void collectedLinesAreSentTogetherAndEachHasItsOwnOutcome() throws Exception {
+        for (int line = 0; line < 3; line++) {
+            sender.collect(LINE, 0, List.of());
+        }
+        assertThat(asked).isEmpty();
+        sender.flush();
+        sender.collect(LINE, 0, List.of());
+        asked.getFirst()
+                .complete(List.of(
+                        WRITTEN, new Outcome.Failed(ClientFailures.unanswered(new TimeoutException("late"))), WRITTEN));
+        assertThatThrownBy(sender::finish)
+                .hasMessageStartingWith("Line 2 may or may not have been written")
+                .hasMessageEndingWith("(2 of 3 lines were written, and 1 more may have been).");
+        assertThat(acknowledged).containsExactly(0L, 2L);
+        assertThat(asked).as("the line that was collected before the failure").hasSize(1);
+    }
+
+    @Test
     void aTimeoutSuggestsToDescribeTheTopic() throws Exception {
         sender.send(LINE, null);
         asked.get(0).completeExceptionally(new TimeoutException("Topic orders not present in metadata."));
@@ -110,7 +130,10 @@ class LineSenderTest {
     @Test
     void aClosedOutputIsNotReportedAsAFailedLine() throws Exception {
         var telling = new LineSender(
-                record -> CompletableFuture.completedFuture(metadata()), "orders", Runnable::run, (written, line) -> {
+                records -> CompletableFuture.completedFuture(List.of(WRITTEN)),
+                "orders",
+                Runnable::run,
+                (written, line) -> {
                     throw new UncheckedIOException(new IOException("Broken pipe"));
                 });
         telling.send(LINE, 0);
@@ -118,10 +141,6 @@ class LineSenderTest {
     }
 
     private void written(int line) {
-        asked.get(line).complete(metadata());
-    }
-
-    private static RecordMetadata metadata() {
-        return new RecordMetadata(P0, 0, 0, 0, -1, 1);
+        asked.get(line).complete(List.of(WRITTEN));
     }
 }
