@@ -4,7 +4,6 @@ import barnabas.client.ProducerMessage.Envelope;
 import barnabas.client.produce.OutgoingRecord;
 import barnabas.client.produce.ProduceOptions;
 import barnabas.records.BatchBuilder;
-import java.util.Arrays;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SerializationException;

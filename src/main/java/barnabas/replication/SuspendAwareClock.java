@@ -1,10 +1,12 @@
 package barnabas.replication;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A monotonic clock in milliseconds that also counts the time in which the machine was suspended, so that a lease ends
@@ -19,7 +21,9 @@ final class SuspendAwareClock implements LongSupplier {
     /** Smaller differences between the clocks are ignored. */
     static final long TOLERANCE_MS = 200;
 
-    private static final Path UPTIME = Path.of("/proc/uptime");
+    /** It stays open, because opening it costs more than all else that an idle link does. */
+    private static final @Nullable RandomAccessFile UPTIME = openUptime();
+
     private static final double MS_PER_SECOND = 1000;
 
     private final LongSupplier monotonicMs;
@@ -43,11 +47,24 @@ final class SuspendAwareClock implements LongSupplier {
                 SuspendAwareClock::readUptimeMs);
     }
 
-    private static long readUptimeMs() {
+    private static @Nullable RandomAccessFile openUptime() {
         try {
-            String seconds = Files.readString(UPTIME).split(" ", 2)[0];
-            return (long) (Double.parseDouble(seconds) * MS_PER_SECOND);
-        } catch (IOException | NumberFormatException notOnLinux) {
+            return new RandomAccessFile("/proc/uptime", "r");
+        } catch (FileNotFoundException notOnLinux) {
+            return null;
+        }
+    }
+
+    private static synchronized long readUptimeMs() {
+        if (UPTIME == null) {
+            return UNKNOWN;
+        }
+        try {
+            byte[] line = new byte[64];
+            UPTIME.seek(0);
+            String text = new String(line, 0, Math.max(0, UPTIME.read(line)), StandardCharsets.US_ASCII);
+            return (long) (Double.parseDouble(text.substring(0, Math.max(0, text.indexOf(' ')))) * MS_PER_SECOND);
+        } catch (IOException | NumberFormatException unreadable) {
             return UNKNOWN;
         }
     }

@@ -1,12 +1,12 @@
 package barnabas.client;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.ActorSystem;
 import barnabas.client.ClientException.Advice;
 import barnabas.client.net.FakeServer;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
