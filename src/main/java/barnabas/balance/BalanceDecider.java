@@ -48,6 +48,7 @@ public final class BalanceDecider {
     private final UsageHistory usage = new UsageHistory();
     private final MoveWatch underWay = new MoveWatch();
     private final Announcements announcements = new Announcements();
+    private final LeaderLosses losses = new LeaderLosses();
 
     private @Nullable MetadataImage plannedImage;
     private Map<BrokerId, BrokerStatus> plannedStatuses = Map.of();
@@ -77,9 +78,9 @@ public final class BalanceDecider {
     /** Looks at the brokers, and says whether a new plan is due. Call this at least once a second. */
     public boolean observe(Observation seen, long nowMs) {
         brokers.observe(seen, nowMs);
-        return nowMs >= planDueMs
-                || !seen.image().equals(plannedImage)
-                || !brokers.statuses().equals(plannedStatuses);
+        return !seen.image().equals(plannedImage)
+                || !brokers.statuses().equals(plannedStatuses)
+                || (nowMs >= planDueMs && !losses.asksForRest(seen, nowMs));
     }
 
     /** Whether to ask the brokers BEFORE the next plan: in each interval, and for new brokers and partitions. */
@@ -147,6 +148,8 @@ public final class BalanceDecider {
         history.began(move, leader);
         if (move.leader() == null) {
             underWay.began(move);
+        } else {
+            losses.onMovedByBalancer();
         }
     }
 

@@ -21,9 +21,12 @@ record StopTimes(Duration extra) {
         return new StopTimes(extra.compareTo(EXTRA_MAX) < 0 ? extra : EXTRA_MAX);
     }
 
-    /** The next leader of one partition takes over within some tens of milliseconds, or it is dead. */
+    /**
+     * The next leader of one partition takes over within some tens of milliseconds, or it is dead. Thousands may also use the time
+     * for closing the logs: clients notice a leadership that is left, and not a log that the next start has to check.
+     */
     Duration handOver() {
-        return HAND_OVER_MIN.plus(extra.multipliedBy(3).dividedBy(4));
+        return HAND_OVER_MIN.plus(extra.multipliedBy(3).dividedBy(2));
     }
 
     /** For closing the logs. A disk that does not respond must not keep the broker out of its cluster. */

@@ -60,7 +60,7 @@ public final class HandOver {
      * Creates an instance with other limits.
      *
      * @param waveMax after this time producers continue, even if some partitions of the wave have no new leader yet
-     * @param turnMax after this time the next partition follows, even if the one before has no new leader yet
+     * @param turnMax after this time, or more if there is time to spare, the next partition follows, even if the one before has no new leader yet
      */
     HandOver(ProduceGate gate, Function<Replica, @Nullable BrokerId> successors, Duration waveMax, Duration turnMax) {
         this.gate = gate;
@@ -83,38 +83,41 @@ public final class HandOver {
                 (nowMs - replica.producedMs() < ACTIVE_WINDOW_MS ? writtenTo : rest).add(replica);
             }
         }
-        return handOverInWaves(writtenTo, wavesWithin(most))
-                .thenCompose(done -> handOverInTurns(rest))
+        // The last quarter of the time is for the hand-overs that are under way. The two kinds share the rest by their
+        // numbers.
+        Duration forAll = most.multipliedBy(3).dividedBy(4);
+        Duration forWaves =
+                forAll.multipliedBy(writtenTo.size()).dividedBy(Math.max(1, writtenTo.size() + rest.size()));
+        return handOverInWaves(writtenTo, forWaves)
+                .thenCompose(done -> handOverInTurns(rest, forAll.minus(forWaves)))
                 .completeOnTimeout(null, most.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(done -> handedOver.get());
     }
 
-    /**
-     * The waves are as many and as small as the time allows, because the other partitions need the processors too. A
-     * quarter of the time is left for the partitions without active producers.
-     */
-    private static int wavesWithin(Duration most) {
-        return Math.max(1, (int) most.dividedBy(WAVE_MAX) * 3 / 4);
-    }
-
-    private CompletableFuture<Void> handOverInWaves(Queue<Replica> left, int wavesMax) {
+    /** The waves are as many and as small as the time allows, because the other partitions need the processors too. */
+    private CompletableFuture<Void> handOverInWaves(Queue<Replica> left, Duration time) {
         if (left.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        int together = Math.max(WAVE_SIZE_MIN, (left.size() + wavesMax - 1) / wavesMax);
-        return runWaves(left, together).thenCompose(done -> pause());
+        int together = Math.max(WAVE_SIZE_MIN, Math.ceilDiv(left.size(), Math.max(1, (int) time.dividedBy(WAVE_MAX))));
+        return runWaves(left, together, System.nanoTime()).thenCompose(done -> pause());
     }
 
-    private CompletableFuture<Void> runWaves(Queue<Replica> left, int together) {
+    /** @param dueNanos when this wave should have begun. Timers are late on a busy broker, and that must not add up */
+    private CompletableFuture<Void> runWaves(Queue<Replica> left, int together, long dueNanos) {
         gate.close();
+        long endNanos = Math.min(dueNanos, System.nanoTime()) + waveMax.toNanos();
         return CompletableFuture.allOf(Stream.generate(left::poll)
                         .limit(Math.min(together, left.size()))
                         .map(this::handOver)
                         .toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, waveMax.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(
+                        null, Math.max(waveMax.toNanos() / 2, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS)
                 .thenCompose(done -> {
                     gate.open();
-                    return left.isEmpty() ? CompletableFuture.completedFuture(null) : runWaves(left, together);
+                    return left.isEmpty()
+                            ? CompletableFuture.completedFuture(null)
+                            : runWaves(left, together, endNanos);
                 });
     }
 
@@ -122,22 +125,25 @@ public final class HandOver {
         return new CompletableFuture<Void>().completeOnTimeout(null, RECONNECT_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private CompletableFuture<Void> handOverInTurns(Queue<Replica> left) {
+    private CompletableFuture<Void> handOverInTurns(Queue<Replica> left, Duration time) {
         int atOnce = Math.max(AT_ONCE_MIN, (left.size() + TURNS_MAX - 1) / TURNS_MAX);
-        return CompletableFuture.allOf(
-                IntStream.range(0, atOnce).mapToObj(i -> handOverNext(left)).toArray(CompletableFuture[]::new));
+        // If turns ended sooner than they must, a busy cluster would get hundreds at once.
+        long turnMs = Math.max(turnMax.toMillis(), time.toMillis() / TURNS_MAX);
+        return CompletableFuture.allOf(IntStream.range(0, atOnce)
+                .mapToObj(i -> handOverNext(left, turnMs))
+                .toArray(CompletableFuture[]::new));
     }
 
     /** Hands over one partition, then the next. Completes when all of them have an outcome. */
-    private CompletableFuture<Void> handOverNext(Queue<Replica> left) {
+    private CompletableFuture<Void> handOverNext(Queue<Replica> left, long turnMs) {
         Replica replica = left.poll();
         if (replica == null) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> outcome = handOver(replica);
         CompletableFuture<Void> others = outcome.copy()
-                .completeOnTimeout(null, turnMax.toMillis(), TimeUnit.MILLISECONDS)
-                .thenCompose(turnOver -> handOverNext(left));
+                .completeOnTimeout(null, turnMs, TimeUnit.MILLISECONDS)
+                .thenCompose(turnOver -> handOverNext(left, turnMs));
         return CompletableFuture.allOf(outcome, others);
     }
 
