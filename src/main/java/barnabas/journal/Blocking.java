@@ -1,13 +1,13 @@
 package barnabas.journal;
 
 import akka.actor.ActorContext;
+import akka.actor.ActorPath;
+import akka.event.LoggingAdapter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
@@ -46,16 +46,20 @@ final class Blocking {
      * Waits until the files of a plugin are closed. Its actor calls this when it stops. Until then the files are
      * locked, and an actor system that is started again in this process could not use them.
      */
-    static void awaitClosed(CompletableFuture<?> closed, ActorContext plugin) throws InterruptedException {
-        try {
-            closed.get(CLOSING_MAX.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            plugin.system()
-                    .log()
-                    .warning(
-                            "journal={} was not closed cleanly: {}",
-                            plugin.self().path(),
-                            e.toString());
-        }
+    static void awaitClosed(CompletableFuture<?> closed, ActorContext plugin) {
+        limited(closed, plugin).join();
+    }
+
+    /** Completes when the files are closed, or have failed to close, or that has taken too long. */
+    static CompletableFuture<Void> limited(CompletableFuture<?> closed, ActorContext plugin) {
+        LoggingAdapter log = plugin.system().log();
+        ActorPath journal = plugin.self().path();
+        return closed.copy()
+                .orTimeout(CLOSING_MAX.toSeconds(), TimeUnit.SECONDS)
+                .thenAccept(done -> {})
+                .exceptionally(failure -> {
+                    log.warning("journal={} was not closed cleanly: {}", journal, failure.toString());
+                    return null;
+                });
     }
 }

@@ -124,16 +124,20 @@ final class JournaledPartition {
     Cost costOf(List<PersistentRepr> events) {
         OpenLog to = open;
         long bytes = 0;
+        long endOffset = 0;
+        boolean hasControl = false; // the marker of an abort writes an index
         for (PersistentRepr event : events) {
-            bytes += event.payload() instanceof BatchAppended batch
-                    ? batch.header().sizeInBytes()
-                    : 0;
+            if (event.payload() instanceof BatchAppended batch) {
+                bytes += batch.header().sizeInBytes();
+                endOffset = batch.header().nextOffset();
+                hasControl |= batch.header().isControl();
+            }
         }
         if (to == null) {
             return Cost.MEMORY; // It is refused.
         } else if (to.log().beginsFile(bytes)) {
             return Cost.MAY_WAIT;
-        } else if (to.log().cachesAppend(bytes)) {
+        } else if (!hasControl && to.log().cachesAppend(bytes, events.size(), endOffset)) {
             return Cost.MEMORY;
         }
         return to.log().appendMayWait(bytes) ? Cost.MAY_WAIT : Cost.PAGE_CACHE;

@@ -215,11 +215,26 @@ public final class PartitionJournalActor extends AbstractActor {
         work.submit(partition.id().value(), partition::close, done);
     }
 
-    @Override
-    public void postStop() throws Exception {
+    private CompletableFuture<Void> closeAll() {
         partitions.values().forEach(partition -> close(partition, new CompletableFuture<>()));
         partitions.clear();
-        Blocking.awaitClosed(CompletableFuture.allOf(work.idle(), checkpoints.idle()), context());
+        return CompletableFuture.allOf(work.idle(), checkpoints.idle());
+    }
+
+    /** The next instance would open the same logs. */
+    @Override
+    public void preRestart(Throwable reason, Optional<Object> message) {
+        Blocking.awaitClosed(closeAll(), context());
+    }
+
+    /**
+     * The end of the actor system waits for the logs. If each journal waited here, no thread would be left for their last writes.
+     * All stop together, so they wait for a disk that hangs only once.
+     */
+    @Override
+    public void postStop() throws Exception {
+        CompletableFuture<Void> closed = Blocking.limited(closeAll(), context());
+        context().system().registerOnTermination((Runnable) closed::join);
         super.postStop();
     }
 }

@@ -3,10 +3,10 @@ package barnabas.journal;
 import barnabas.sockets.RunsNextMailbox;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Spreads the partitions of a broker over several instances of {@link PartitionJournalActor}, so that no actor serves all appends.
@@ -27,16 +27,20 @@ public final class PartitionJournals {
                 PartitionJournalActor.class.getName(),
                 "dir",
                 dir.toString(),
-                "mailbox",
-                RunsNextMailbox.ID,
                 "blocking-dispatcher",
                 "barnabas.journal-blocking-dispatcher",
                 // Opening a log after a crash can take long, and replays no event meanwhile.
                 "recovery-event-timeout",
                 "120s");
-        return ConfigFactory.parseMap(IntStream.range(0, COUNT)
-                .boxed()
-                .collect(Collectors.toMap(PartitionJournals::pluginId, number -> section)));
+        Map<String, Object> all = new HashMap<>();
+        for (int number = 0; number < COUNT; number++) {
+            all.put(pluginId(number), section);
+            // A plugin's section cannot name a mailbox. Its actor has the name of the plugin.
+            all.put(
+                    ConfigUtil.joinPath("akka", "actor", "deployment", "/" + pluginId(number), "mailbox"),
+                    RunsNextMailbox.ID);
+        }
+        return ConfigFactory.parseMap(all);
     }
 
     /** Consecutive partitions of a topic have different journals. */

@@ -231,9 +231,15 @@ public final class PartitionLog implements AutoCloseable {
         return !flushes.cached().accepts(appended) && (flushes.isFlushing() || hasCachedBytes());
     }
 
-    /** Whether an append of this size is meant for the write cache. Only a full cache lets it write a file. */
-    public boolean cachesAppend(long appended) {
-        return flushes.cached().accepts(appended);
+    /**
+     * Whether an append without control batches, which begins no file, stays in memory. It still writes its segment if other logs
+     * fill the write cache at this very moment. For the thread that appends.
+     */
+    public boolean cachesAppend(long appended, int batches, long endOffset) {
+        Segment active = view().activeSegment();
+        return flushes.cached().accepts(appended)
+                && !SegmentAppender.isFar(endOffset, active)
+                && !active.activeIndex().maySpill(batches);
     }
 
     /** Completes if the write cache cannot be written out, which can happen while nobody calls this log (rule V6). */

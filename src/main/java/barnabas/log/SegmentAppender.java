@@ -54,8 +54,12 @@ final class SegmentAppender {
             create(now.activeSegment());
             return now;
         }
-        boolean farOffset = next.end().endOffset() - now.activeSegment().baseOffset() > Integer.MAX_VALUE;
-        return farOffset || beginsFile(next.bytes()) ? roll(now) : now;
+        return isFar(next.end().endOffset(), now.activeSegment()) || beginsFile(next.bytes()) ? roll(now) : now;
+    }
+
+    /** Whether the index of the segment cannot hold this offset. */
+    static boolean isFar(long endOffset, Segment segment) {
+        return endOffset - segment.baseOffset() > Integer.MAX_VALUE;
     }
 
     boolean beginsFile(long appended) {

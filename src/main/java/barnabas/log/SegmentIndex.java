@@ -60,6 +60,11 @@ final class SegmentIndex {
         takeMaxTimestamp();
     }
 
+    /** Whether adding so many batches may write the files. */
+    boolean maySpill(int batches) {
+        return !offsets.hasRoomFor(batches);
+    }
+
     /** Adds a batch. Each batch must be added once, in order. */
     void onBatch(BatchHeader header, int position, int intervalBytes) {
         int relative = (int) (header.lastOffset() - baseOffset);

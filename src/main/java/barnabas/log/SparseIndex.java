@@ -129,7 +129,12 @@ final class SparseIndex {
 
     /** Whether there are enough rows in memory to write them to the file. */
     boolean isFull() {
-        return rows.count >= MEMORY_ROWS;
+        return !hasRoomFor(0);
+    }
+
+    /** Whether so many further rows leave it below that. */
+    boolean hasRoomFor(int further) {
+        return rows.count + further < MEMORY_ROWS;
     }
 
     /** Adds a row if its key is above the last one. For the appender. */

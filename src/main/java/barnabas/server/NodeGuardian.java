@@ -22,6 +22,7 @@ import barnabas.replication.TcpReplicationLinks;
 import barnabas.server.config.NodeConfig;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -115,6 +116,10 @@ final class NodeGuardian {
     private final WaitForAdmission admission = new WaitForAdmission();
     private long warnOutsideAt = System.nanoTime() + WARN_AFTER.toNanos();
     private boolean inOtherCluster;
+
+    /** When the broker was told to stop, after which its process has a fixed time. */
+    private @Nullable Long stopBegunNanos;
+
     private @Nullable String restartReason;
     private @Nullable Shards shards;
     private @Nullable ActorRef<BrokerEntity.Command> broker;
@@ -377,6 +382,7 @@ final class NodeGuardian {
 
     private Behavior<Command> onStop(Stop stop, @Nullable BoundListeners servers) {
         stopRequesters.add(stop.replyTo());
+        stopBegunNanos = System.nanoTime();
         parts.reportStopping("it was told to stop");
         if (servers == null) {
             leave();
@@ -453,7 +459,11 @@ final class NodeGuardian {
     // draining: the broker accepts no more requests, and answers those that it has accepted
 
     private Behavior<Command> drain(BoundListeners servers) {
-        context.pipeToSelf(parts.drain(servers, DRAIN_MAX), (done, cause) -> new Drained());
+        context.pipeToSelf(
+                parts.drain(
+                        servers,
+                        Collections.min(List.of(DRAIN_MAX, timeToClose().dividedBy(2)))),
+                (done, cause) -> new Drained());
         return Behaviors.receive(Command.class)
                 .onMessage(Drained.class, drained -> close())
                 .onMessage(BrokerEnded.class, this::onBrokerEndedBefore)
@@ -479,13 +489,19 @@ final class NodeGuardian {
             return closed();
         }
         broker.tell(new BrokerEntity.Stop());
-        timers.startSingleTimer(new CloseNow(), parts.stopTimes().close());
+        timers.startSingleTimer(new CloseNow(), timeToClose());
         return Behaviors.receive(Command.class)
                 .onMessage(BrokerEnded.class, ended -> closed())
                 .onMessage(CloseNow.class, late -> onCloseNow())
                 .onMessage(Stop.class, this::onLateStop)
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
+    }
+
+    /** What the steps before have left. The links and the data directory are closed after it. */
+    private Duration timeToClose() {
+        return parts.stopTimes()
+                .closeAfter(Duration.ofNanos(stopBegunNanos == null ? 0 : System.nanoTime() - stopBegunNanos));
     }
 
     private Behavior<Command> onCloseNow() {

@@ -31,6 +31,7 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
     }
 
     private final ScheduledThreadPoolExecutor thread;
+    private final LoggingAdapter log;
     private final long originNanos = System.nanoTime();
 
     /** Such as the timeouts of asks, for which somebody may wait. */
@@ -38,6 +39,7 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
 
     /** Called by Akka. */
     public SleepingScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
+        this.log = log;
         thread = new ScheduledThreadPoolExecutor(1, threads);
         thread.setRemoveOnCancelPolicy(true);
     }
@@ -52,11 +54,15 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
     }
 
     @Override
+    @SuppressWarnings("deprecation") // only for callers: Akka's timers with a fixed rate still end here
     public Cancellable schedule(FiniteDuration first, FiniteDuration period, Runnable task, ExecutionContext executor) {
         return new Timer(task, executor, Math.max(1, period.toNanos())).start(first);
     }
 
-    /** A timer that is late does not catch up, so it is the same as one with a fixed rate. */
+    /**
+     * The same as a fixed rate, because a late timer does not catch up. Unlike in Akka, the delay with which a timer gets onto its
+     * grid can be shorter than asked for, by up to a half.
+     */
     @Override
     public Cancellable scheduleWithFixedDelay(
             FiniteDuration first, FiniteDuration period, Runnable task, ExecutionContext executor) {
@@ -71,7 +77,15 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
     @Override
     public void close() {
         thread.shutdownNow();
-        dueAtClose.stream().filter(Timer::claim).forEach(timer -> timer.task.run());
+        for (Timer timer : dueAtClose) {
+            try {
+                if (timer.claim()) {
+                    timer.task.run();
+                }
+            } catch (RuntimeException failure) {
+                log.error(failure, "a timer has failed while the actor system ends");
+            }
+        }
     }
 
     private long nowNanos() {

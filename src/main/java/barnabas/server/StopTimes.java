@@ -34,6 +34,12 @@ record StopTimes(Duration extra) {
         return Duration.ofSeconds(4).plus(extra);
     }
 
+    /** What is left of {@link #close} when a stop has already taken this long. */
+    Duration closeAfter(Duration taken) {
+        Duration left = close().minus(taken);
+        return left.isNegative() ? Duration.ZERO : left;
+    }
+
     /** For all that the broker's actors do. */
     Duration actors() {
         return Duration.ofMillis(4500).plus(extra);

@@ -2,6 +2,7 @@ package barnabas.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.ActorRefWithCell;
 import akka.persistence.JournalProtocol.RecoverySuccess;
 import akka.persistence.JournalProtocol.ReplayMessages;
 import akka.persistence.JournalProtocol.WriteMessageSuccess;
@@ -19,6 +20,7 @@ import barnabas.records.BatchFields;
 import barnabas.records.BatchHeader;
 import barnabas.records.LogRecord;
 import barnabas.records.RecordBatches;
+import barnabas.sockets.RunsNextMailbox;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -66,6 +68,17 @@ class PartitionJournalsTest {
             }
             assertThat(writers.receiveN(2, PATIENCE)).hasOnlyElementsOfType(WriteMessageSuccess.class);
             assertThat(meetings).as("in the actor, and in the append").hasValueGreaterThan(1);
+        }
+    }
+
+    @Test
+    void aJournalRunsDirectlyAfterTheWriterThatWakesIt(@TempDir Path dir) {
+        try (JournalDriver journals = JournalDriver.ofPartitions(dir)) {
+            assertThat(((ActorRefWithCell) journals.journal)
+                            .underlying()
+                            .props()
+                            .mailbox())
+                    .isEqualTo(RunsNextMailbox.ID);
         }
     }
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends lines to one topic and counts the results. One thread sends, and waits while the {@link SendWindow} is full.
- * Acknowledgements arrive on another thread. The first line that cannot be written stops the sending, so that no later
- * line is written out of order.
+ * Acknowledgements arrive on another thread. The first line that cannot be written stops the sending, as soon as the lines that
+ * were sent with it have their outcomes.
  */
 final class LineSender {
     private static final int COLLECTED_MAX = 500;

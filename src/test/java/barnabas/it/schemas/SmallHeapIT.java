@@ -85,10 +85,11 @@ class SmallHeapIT {
     /** The faster of two refusals counts, because the first one also waits for Java's compiler. */
     private static RegistryHttp.Answer withinASecond(String name, Supplier<RegistryHttp.Answer> request) {
         long began = System.nanoTime();
-        request.get();
+        RegistryHttp.Answer first = request.get();
         long between = System.nanoTime();
         RegistryHttp.Answer answer = request.get();
         Duration took = Duration.ofNanos(Math.min(between - began, System.nanoTime() - between));
+        assertThat(answer.errorCode()).as(name).isEqualTo(first.errorCode());
         assertThat(took).as(name).isLessThan(Duration.ofSeconds(1));
         return answer;
     }
