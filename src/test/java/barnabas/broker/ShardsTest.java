@@ -13,6 +13,7 @@ import akka.cluster.typed.Join;
 import barnabas.model.BrokerId;
 import barnabas.partition.PartitionReplica;
 import barnabas.partition.ReplicaCommand;
+import barnabas.sockets.RunsNextMailbox;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
@@ -43,7 +44,7 @@ class ShardsTest {
 
     @BeforeAll
     static void join() {
-        Config node = ConfigFactory.parseResources("application.conf").resolve().getConfig("barnabas");
+        Config defaults = ConfigFactory.parseResources("application.conf").resolve();
         Config own = ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.actor.default-dispatcher.thread-pool-executor.fixed-pool-size = 2
@@ -53,7 +54,8 @@ class ShardsTest {
                 """);
         kit = ActorTestKit.create(
                 "barnabas",
-                own.withFallback(node.withOnlyPath("akka"))
+                own.withFallback(defaults.getConfig("barnabas").withOnlyPath("akka"))
+                        .withFallback(defaults.withOnlyPath(RunsNextMailbox.ID))
                         .withFallback(ConfigFactory.defaultReference())
                         .resolve());
         seen = kit.createTestProbe();
