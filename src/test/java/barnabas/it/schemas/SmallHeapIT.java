@@ -89,7 +89,7 @@ class SmallHeapIT {
         long between = System.nanoTime();
         RegistryHttp.Answer answer = request.get();
         Duration took = Duration.ofNanos(Math.min(between - began, System.nanoTime() - between));
-        assertThat(answer.errorCode()).as(name).isEqualTo(first.errorCode());
+        assertThat(answer.status()).as(name).isEqualTo(first.status());
         assertThat(took).as(name).isLessThan(Duration.ofSeconds(1));
         return answer;
     }
