@@ -3,10 +3,10 @@ package barnabas.format;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,18 +74,22 @@ record JsonChildren(JsonConstraints outer, JsonNode writer) {
     }
 
     Optional<String> whyNotProperties() {
-        Set<String> names = new LinkedHashSet<>();
+        JsonNode read = reader().path("properties");
         // A property with listed values tells the branches of a choice apart, and ends most of their comparisons.
-        reader().path("properties")
-                .propertyStream()
-                .filter(named ->
-                        named.getValue().has("const") || named.getValue().has("enum"))
-                .forEach(named -> names.add(named.getKey()));
-        reader().path("properties").fieldNames().forEachRemaining(names::add);
-        writer.path("properties").fieldNames().forEachRemaining(names::add);
-        return JsonComparison.first(names, this::whyNotProperty)
+        return whyNotProperties(read, name -> listsValues(read.get(name)))
+                .or(() -> whyNotProperties(read, name -> !listsValues(read.get(name))))
+                .or(() -> whyNotProperties(writer.path("properties"), name -> !read.has(name)))
                 .or(this::whyNotFurtherProperties)
                 .or(this::whyNotDependencies);
+    }
+
+    private static boolean listsValues(JsonNode schema) {
+        return schema.has("const") || schema.has("enum");
+    }
+
+    private Optional<String> whyNotProperties(JsonNode properties, Predicate<String> isChosen) {
+        return JsonComparison.first(
+                properties::fieldNames, name -> isChosen.test(name) ? whyNotProperty(name) : Optional.empty());
     }
 
     private Optional<String> whyNotProperty(String name) {

@@ -25,8 +25,6 @@ final class JsonComparison {
     /** A level of nesting takes a few calls, for its reference and its combinations. */
     private static final int DEPTH_MAX = 3 * JsonText.NESTING_MAX;
 
-    private static final List<String> COMBINATIONS = List.of("$ref", "allOf", "anyOf", "oneOf");
-
     /**
      * Some of a writer's documents.
      *
@@ -89,7 +87,7 @@ final class JsonComparison {
      * @param path the place in a document, such as {@code address.lines[]}
      */
     Optional<String> whyNot(JsonNode reader, JsonNode writer, String path) {
-        Map<JsonNode, Optional<String>> verdicts = known.computeIfAbsent(reader, first -> new IdentityHashMap<>());
+        Map<JsonNode, Optional<String>> verdicts = known.computeIfAbsent(reader, first -> new IdentityHashMap<>(1));
         Optional<String> verdict = verdicts.get(writer);
         if (verdict != null) {
             return verdict;
@@ -166,9 +164,11 @@ final class JsonComparison {
     }
 
     private static int stepsToRead(Written written) {
-        return written.schemas().stream()
-                .mapToInt(schema -> 1 + JsonConstraints.stepsToRead(schema))
-                .sum();
+        int steps = 0;
+        for (JsonNode schema : written.schemas()) {
+            steps += 1 + JsonConstraints.stepsToRead(schema);
+        }
+        return steps;
     }
 
     private Optional<String> whyNotOfType(JsonNode reader, Written written, String type, String path) {
@@ -178,7 +178,7 @@ final class JsonComparison {
         Optional<String> cause = isOnlyReference
                 ? whyNotOfType(readers.targetOf(reader), written, type, path)
                 : new JsonConstraints(this, reader, written.schemas(), path).whyNot(type);
-        if (cause.isEmpty() && !isOnlyReference && COMBINATIONS.stream().anyMatch(reader::has)) {
+        if (cause.isEmpty() && !isOnlyReference && hasCombination(reader)) {
             Function<JsonNode, Optional<String>> whyNotPart = part -> whyNotOfType(part, written, type, path);
             cause = (reader.has("$ref") ? whyNotPart.apply(readers.targetOf(reader)) : Optional.<String>empty())
                     .or(() -> first(reader.path("allOf"), whyNotPart))
@@ -188,6 +188,10 @@ final class JsonComparison {
         }
         outermost.depth--;
         return cause;
+    }
+
+    private static boolean hasCombination(JsonNode schema) {
+        return schema.has("$ref") || schema.has("allOf") || schema.has("anyOf") || schema.has("oneOf");
     }
 
     /**

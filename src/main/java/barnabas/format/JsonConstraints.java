@@ -3,6 +3,7 @@ package barnabas.format;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,8 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
             "$dynamicRef",
             "$recursiveRef");
 
+    private static final List<String> READ_WHOLE = List.of("const", "enum", "pattern", "type");
+
     private static final int CHARS_PER_STEP = 500;
     private static final int EXPONENTS_APART_MAX = 100;
 
@@ -44,23 +47,36 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
 
     /** The types that documents can have which fit all of these schemas. Here, "number" stands for those with a fraction. */
     static List<String> typesOf(List<JsonNode> schemas) {
-        return JsonKeywords.TYPES.stream()
-                .filter(type -> schemas.stream().allMatch(schema -> allows(schema, type)))
-                .toList();
+        List<String> types = new ArrayList<>(JsonKeywords.TYPES);
+        for (JsonNode schema : schemas) {
+            types.removeIf(type -> !allows(schema, type));
+        }
+        return types;
     }
 
+    /** Each step of a comparison gets here, so this has no streams. */
     private static boolean allows(JsonNode schema, String type) {
-        JsonNode named = schema.path("type");
-        boolean isNamed = named.isMissingNode()
-                || (named.isArray() ? named.valueStream() : Stream.of(named))
-                        .map(JsonNode::asText)
-                        .anyMatch(each -> each.equals(type) || (each.equals("number") && type.equals("integer")));
-        return !schema.equals(BooleanNode.FALSE)
-                && isNamed
-                && listedValues(schema)
-                        .map(values ->
-                                values.stream().anyMatch(value -> typeOf(value).equals(type)))
-                        .orElse(true);
+        if (schema.equals(BooleanNode.FALSE) || (schema.has("type") && !names(schema.get("type"), type))) {
+            return false;
+        }
+        if (schema.has("const")) {
+            return typeOf(schema.get("const")).equals(type);
+        }
+        for (JsonNode value : schema.path("enum")) {
+            if (typeOf(value).equals(type)) {
+                return true;
+            }
+        }
+        return !schema.has("enum");
+    }
+
+    private static boolean names(JsonNode types, String type) {
+        for (JsonNode each : types.isArray() ? types : List.of(types)) {
+            if (each.asText().equals(type) || (each.asText().equals("number") && type.equals("integer"))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Optional<List<JsonNode>> listedValues(JsonNode schema) {
@@ -98,11 +114,12 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
 
     /** A schema can be compared many times through references, so the size of its values has to count each time. */
     static int stepsToRead(JsonNode schema) {
-        return Stream.of("const", "enum", "pattern", "type")
-                .filter(schema::has)
-                .map(schema::get)
-                .mapToInt(value -> (value.isTextual() ? value.textValue() : value.toString()).length() / CHARS_PER_STEP)
-                .sum();
+        int steps = 0;
+        for (String keyword : READ_WHOLE) {
+            JsonNode value = schema.path(keyword);
+            steps += (value.isContainerNode() ? value.toString() : value.asText()).length() / CHARS_PER_STEP;
+        }
+        return steps;
     }
 
     private Optional<String> whyNotOfType(String type) {
@@ -150,20 +167,21 @@ record JsonConstraints(JsonComparison comparison, JsonNode reader, List<JsonNode
 
     private Optional<String> whyNotListed(String type) {
         return JsonComparison.first(List.of("const", "enum"), keyword -> {
+            if (!reader.has(keyword) || type.equals("null")) {
+                return Optional.empty();
+            }
             List<JsonNode> accepted = keyword.equals("const")
                     ? List.of(reader.path(keyword))
                     : reader.path(keyword).valueStream().toList();
             Set<JsonNode> exactly = new HashSet<>(accepted);
             Predicate<JsonNode> isAccepted = value -> exactly.contains(value) || isAmong(value, accepted);
-            return type.equals("null")
-                    ? Optional.empty()
-                    : require(
-                            keyword,
-                            schema -> listedValues(schema)
-                                    .filter(values -> values.stream()
-                                            .filter(value -> typeOf(value).equals(type))
-                                            .allMatch(isAccepted))
-                                    .isPresent());
+            return require(
+                    keyword,
+                    schema -> listedValues(schema)
+                            .filter(values -> values.stream()
+                                    .filter(value -> typeOf(value).equals(type))
+                                    .allMatch(isAccepted))
+                            .isPresent());
         });
     }
 

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A JSON Schema with the documents that it refers to. A {@code $ref} resolves among these, and is never fetched (rule R15). */
@@ -30,6 +29,10 @@ final class JsonDocuments {
     private final JsonNode root;
     private final JsonDraft draft;
     private final List<Analysis.Dependency> dependencies;
+
+    /** The documents of the dependencies, in their order. */
+    private final List<JsonNode> referenced;
+
     private final List<JsonNode> ownSchemas = new ArrayList<>();
 
     /** The documents by their names, and schemas by their {@code $id} and their anchors. */
@@ -45,36 +48,39 @@ final class JsonDocuments {
 
     private int schemaCount;
 
-    private JsonDocuments(JsonNode root, List<Analysis.Dependency> dependencies) {
+    private JsonDocuments(JsonNode root, List<Analysis.Dependency> dependencies, List<JsonNode> referenced) {
         this.root = root;
         this.draft = JsonDraft.of(root);
         this.dependencies = dependencies;
+        this.referenced = referenced;
+        byAddress.put("", root);
+        index(root, "", draft, true);
+        for (int number = 0; number < referenced.size(); number++) {
+            JsonNode document = referenced.get(number);
+            String name = dependencies.get(number).name();
+            byAddress.putIfAbsent(name, document);
+            index(document, name, JsonDraft.of(document), false);
+        }
     }
 
     static JsonDocuments of(Analysis.Resolved resolved) {
-        return of(resolved.schema().text(), resolved.dependencies(), UnaryOperator.identity());
+        String text = resolved.schema().text();
+        List<String> referenced = resolved.dependencies().stream()
+                .map(each -> each.schema().text())
+                .toList();
+        JsonText.requireFewTokens(
+                Stream.concat(Stream.of(text), referenced.stream()).toList());
+        return new JsonDocuments(
+                JsonText.parse(text),
+                resolved.dependencies(),
+                referenced.stream().map(JsonText::parse).toList());
     }
 
-    /** What a comparison looks at. */
-    static JsonDocuments onlyConstraints(Analysis.Resolved resolved) {
-        return of(resolved.schema().text(), resolved.dependencies(), JsonDraft::removeAllButConstraints);
-    }
-
-    private static JsonDocuments of(
-            String text, List<Analysis.Dependency> dependencies, UnaryOperator<JsonNode> change) {
-        JsonText.requireFewTokens(Stream.concat(
-                        Stream.of(text),
-                        dependencies.stream().map(each -> each.schema().text()))
-                .toList());
-        JsonDocuments documents = new JsonDocuments(change.apply(JsonText.parse(text)), dependencies);
-        documents.byAddress.put("", documents.root);
-        documents.index(documents.root, "", documents.draft, true);
-        for (Analysis.Dependency dependency : dependencies) {
-            JsonNode document = change.apply(JsonText.parse(dependency.schema().text()));
-            documents.byAddress.putIfAbsent(dependency.name(), document);
-            documents.index(document, dependency.name(), JsonDraft.of(document), false);
-        }
-        return documents;
+    /** What a comparison looks at. This instance is of no use afterwards, because a copy would not fit into a small heap. */
+    JsonDocuments reduceToConstraints() {
+        JsonDraft.removeAllButConstraints(root);
+        referenced.forEach(JsonDraft::removeAllButConstraints);
+        return new JsonDocuments(root, dependencies, referenced);
     }
 
     private void index(JsonNode schema, String outerBase, JsonDraft ofDocument, boolean isOwn) {

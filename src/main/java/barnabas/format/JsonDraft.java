@@ -61,10 +61,9 @@ enum JsonDraft {
     }
 
     /** Removes the keywords that only describe, and those that a document's draft does not have. */
-    static JsonNode removeAllButConstraints(JsonNode document) {
+    static void removeAllButConstraints(JsonNode document) {
         JsonDraft draft = of(document);
-        return JsonKeywords.changeAll(
-                document, schema -> schema.properties().removeIf(each -> draft.ignores(each.getKey())));
+        JsonKeywords.changeAll(document, schema -> schema.properties().removeIf(each -> draft.ignores(each.getKey())));
     }
 
     /** A copy of a document that names its draft exactly, has an absolute id, and no forms of draft 4 in a later one. */

@@ -5,6 +5,7 @@ import barnabas.schema.SchemaRefusal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON Schema, of any draft from 4 to 2020-12. A tree takes up to 20 times the memory of its text, so each step parses its own,
@@ -12,17 +13,33 @@ import java.util.stream.Stream;
  */
 final class JsonSchema implements ParsedSchema {
     private final Analysis.Resolved resolved;
-    private final JsonDocuments constraints;
+
+    // Parsing is most of the work, and only one tree of a large schema fits into a small heap. So this has one of the
+    // two at a time.
+    private @Nullable JsonDocuments whole;
+    private @Nullable JsonDocuments constraints;
 
     JsonSchema(Analysis.Resolved resolved) {
         this.resolved = resolved;
-        this.constraints = JsonDocuments.onlyConstraints(resolved);
+        this.whole = JsonDocuments.of(resolved);
+    }
+
+    private JsonDocuments whole() {
+        return whole == null ? JsonDocuments.of(resolved) : whole;
+    }
+
+    private JsonDocuments constraints() {
+        if (constraints == null) {
+            constraints = whole().reduceToConstraints();
+            whole = null;
+        }
+        return constraints;
     }
 
     /** Other libraries know more patterns than RE2, and clients check their own records. So those are accepted. */
     @Override
     public List<String> validate() {
-        JsonDocuments documents = JsonDocuments.of(resolved);
+        JsonDocuments documents = whole();
         documents.patterns().forEach(new JsonPatterns()::count);
         documents.ownSchemas().forEach(schema -> {
             JsonKeywords.requireValid(schema);
@@ -49,12 +66,12 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public String canonicalText() {
-        return JsonText.parse(resolved.schema().text()).toString();
+        return whole().root().toString();
     }
 
     @Override
     public String normalText() {
-        return JsonText.sorted(JsonText.parse(resolved.schema().text()));
+        return JsonText.sorted(whole().root());
     }
 
     @Override
@@ -64,17 +81,17 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public long weight() {
-        return constraints.schemaCount();
+        return constraints().schemaCount();
     }
 
     @Override
     public Stream<String> whyCannotRead(ParsedSchema writer) {
         JsonSchema written = (JsonSchema) writer;
         boolean hasSameConstraints = resolved.dependencies().equals(written.resolved.dependencies())
-                && constraints.root().equals(written.constraints.root());
+                && constraints().root().equals(written.constraints().root());
         return hasSameConstraints
                 ? Stream.empty()
-                : new JsonComparison(constraints, written.constraints).firstCause().stream();
+                : new JsonComparison(constraints(), written.constraints()).firstCause().stream();
     }
 
     @Override

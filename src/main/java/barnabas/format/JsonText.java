@@ -15,7 +15,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -41,12 +44,23 @@ public final class JsonText {
                     .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                     .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
                     .build())
+            .nodeFactory(new SmallObjects())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             // The bounds of a JSON Schema must not be rounded.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
             .build();
+
+    /** Most objects of a schema have one or two keys. With room for twelve, a large schema keeps a small heap collecting. */
+    private static final class SmallObjects extends JsonNodeFactory {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public ObjectNode objectNode() {
+            return new ObjectNode(this, LinkedHashMap.newLinkedHashMap(1));
+        }
+    }
 
     private JsonText() {}
 
@@ -73,9 +87,12 @@ public final class JsonText {
     }
 
     static boolean hasHugeExponent(JsonNode value) {
-        return value.isBigDecimal()
-                ? Math.abs((long) value.decimalValue().scale()) > EXPONENT_MAX
-                : value.isContainerNode() && value.valueStream().anyMatch(JsonText::hasHugeExponent);
+        for (JsonNode inner : value) {
+            if (hasHugeExponent(inner)) {
+                return true;
+            }
+        }
+        return value.isBigDecimal() && Math.abs((long) value.decimalValue().scale()) > EXPONENT_MAX;
     }
 
     /** Throws if texts that are held at the same time have more tokens than one may have. */
