@@ -1,10 +1,13 @@
 package barnabas.log.file;
 
+import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -13,6 +16,8 @@ import java.util.Set;
 public final class ChannelFile implements LogFile {
     private static final Set<StandardOpenOption> READ = Set.of(StandardOpenOption.READ);
     private static final Set<StandardOpenOption> WRITE = Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+    private static final Set<OpenOption> WRITE_DIRECTLY =
+            Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE, ExtendedOpenOption.DIRECT);
 
     /**
      * The most bytes of the heap for one system call. Java copies heap buffers into direct buffers of the same size,
@@ -34,6 +39,23 @@ public final class ChannelFile implements LogFile {
 
     public static LogFile open(Path path, boolean writable) throws IOException {
         return new ChannelFile(DurableFiles.open(path, writable ? WRITE : READ));
+    }
+
+    /**
+     * Opens a file for writes that bypass the page cache (O_DIRECT), which spares the kernel a copy and the write-back. They still
+     * need {@link #force}. A file system that cannot do this for such blocks gets ordinary writes.
+     *
+     * @param blockBytes divides the position and the length of each write, and the address of each buffer outside the heap
+     */
+    public static LogFile openForBlocks(Path path, int blockBytes) throws IOException {
+        try {
+            if (blockBytes % Files.getFileStore(path.getParent()).getBlockSize() == 0) {
+                return new ChannelFile(DurableFiles.open(path, WRITE_DIRECTLY));
+            }
+        } catch (IOException | UnsupportedOperationException refused) {
+            // If the disk is at fault, the next line says so.
+        }
+        return open(path, true);
     }
 
     @Override

@@ -118,7 +118,7 @@ final class FlushLogFile {
     /** Voids all frames with a new salt. Creates the file if it is missing. */
     synchronized void empty(RandomGenerator salts) throws IOException {
         close(); // opening it again also replaces a file that somebody has deleted
-        writing = ChannelFile.open(path, true);
+        writing = ChannelFile.openForBlocks(path, FlushLogFormat.BLOCK_BYTES);
         salt = salts.nextLong();
         end = write(FlushLogFormat.header(salt), 0);
         DurableFiles.syncFolder(folder);
