@@ -8,14 +8,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON Schema, of any draft from 4 to 2020-12. A tree takes up to 20 times the memory of its text, so each step parses its own,
- * and only that of comparisons is kept (rule R17).
+ * A JSON Schema, of any draft from 4 to 2020-12. A tree takes up to 20 times the memory of its text, so comparisons
+ * reduce the one that was parsed, and do not copy it (rule R17).
  */
 final class JsonSchema implements ParsedSchema {
     private final Analysis.Resolved resolved;
 
-    // Parsing is most of the work, and only one tree of a large schema fits into a small heap. So this has one of the
-    // two at a time.
+    // One of the two is null.
     private @Nullable JsonDocuments whole;
     private @Nullable JsonDocuments constraints;
 

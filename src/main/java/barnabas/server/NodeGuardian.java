@@ -505,10 +505,7 @@ final class NodeGuardian {
     }
 
     private Behavior<Command> onCloseNow() {
-        context.getLog()
-                .warn(
-                        "the broker did not stop cleanly within {} ms",
-                        parts.stopTimes().close().toMillis());
+        context.getLog().warn("the broker did not stop cleanly: its logs were not closed in time");
         return closed();
     }
 
