@@ -88,10 +88,14 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
 
         private static ShareOptions share(Config consumer) {
             int records = consumer.getInt("share-buffer-size");
+            long expected = consumer.getLong("share-expected-records");
             if (records < 0) {
                 throw new IllegalArgumentException("share-buffer-size=" + records + " is negative");
+            } else if (expected < 0) {
+                throw new IllegalArgumentException("share-expected-records=" + expected + " is negative");
             }
-            return new ShareOptions(records, notNegative(consumer, "max-processing-time"));
+            return new ShareOptions(
+                    records, expected == 0 ? Long.MAX_VALUE : expected, notNegative(consumer, "max-processing-time"));
         }
 
         private static Duration notNegative(Config consumer, String name) {
@@ -247,6 +251,14 @@ public final class ConsumerSettings<K, V> implements PollLoopSettings<ConsumerSe
     /** How many records a share source fetches ahead of demand, at most. With 0, it fetches only on demand. */
     public ConsumerSettings<K, V> withShareBufferSize(int records) {
         return with("share-buffer-size", records);
+    }
+
+    /**
+     * Tells a share source that its stream ends after so many records, as with {@code take}. The source fetches none beyond these
+     * ahead of demand, because they would lose an attempt.
+     */
+    public ConsumerSettings<K, V> withShareExpectedRecords(long records) {
+        return with("share-expected-records", records);
     }
 
     /** Whether and when a source fails because no broker responds any more. */

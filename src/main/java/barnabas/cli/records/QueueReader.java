@@ -29,7 +29,7 @@ final class QueueReader {
     static void read(Streams streams, String topic, RecordSink sink, PrintStream err) throws InterruptedException {
         ConsumerSettings<byte[], byte[]> settings = streams.consumerSettings(Map.of());
         if (sink.max() != Long.MAX_VALUE) {
-            settings = settings.withShareBufferSize(0); // a record that is fetched and not written loses an attempt
+            settings = settings.withShareExpectedRecords(sink.max());
         }
         GroupReader.awaitEnd(
                 streams,

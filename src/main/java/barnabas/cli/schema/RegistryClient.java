@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to a registry with Confluent's REST API. Each method throws a {@link CommandFailure} if it gets no answer. */
+/** Sends requests to a registry with Confluent's REST API. Each method throws a {@link CommandFailure} if it gets no answer. Thread-safe. */
 final class RegistryClient {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Duration CONNECT_MAX = Duration.ofSeconds(3);
@@ -71,7 +71,9 @@ final class RegistryClient {
     private final Login login;
     private final List<URI> urls;
     private final HttpClient http;
-    private int current;
+
+    /** The address that has answered last. */
+    private volatile int current;
 
     RegistryClient(Login login, Supplier<SSLContext> tls) {
         this.login = login;
@@ -116,10 +118,11 @@ final class RegistryClient {
 
     /** Repeats a request a few times, and at the other addresses. Only send what can be carried out twice. */
     Answer send(String method, String path, @Nullable Object body) throws InterruptedException {
-        for (int attempt = 1; ; attempt++) {
+        for (int attempt = 1, at = current; ; attempt++, at = (at + 1) % urls.size()) {
             try {
-                Answer answer = sendOnce(method, path, body);
+                Answer answer = sendOnce(urls.get(at), method, path, body);
                 if (!TEMPORARY.contains(answer.status()) || attempt >= ATTEMPTS_MAX) {
+                    current = at;
                     return answer;
                 }
                 Thread.sleep(PAUSE.toMillis());
@@ -128,13 +131,12 @@ final class RegistryClient {
                     throw failure(unreachable);
                 }
             }
-            current = (current + 1) % urls.size();
         }
     }
 
-    private Answer sendOnce(String method, String path, @Nullable Object body)
+    private Answer sendOnce(URI url, String method, String path, @Nullable Object body)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(urls.get(current) + path))
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path))
                 .timeout(ANSWER_MAX)
                 .header("Content-Type", "application/vnd.schemaregistry.v1+json")
                 .method(
@@ -149,21 +151,19 @@ final class RegistryClient {
         }
         HttpResponse<byte[]> response = http.send(request.build(), BodyHandlers.ofByteArray());
         if (response.statusCode() == 401) {
-            throw CommandFailure.failed("The registry at " + urls.get(current) + " has refused the login of '"
-                    + login.user() + "': check the user's name, and the password in " + login.passwordVariable() + ".");
+            throw CommandFailure.failed("The registry at " + url + " has refused the login of '" + login.user()
+                    + "': check the user's name, and the password in " + login.passwordVariable() + ".");
         }
-        return new Answer(response.statusCode(), parse(response));
+        return new Answer(response.statusCode(), parse(url, response));
     }
 
-    private JsonNode parse(HttpResponse<byte[]> response) {
+    private JsonNode parse(URI url, HttpResponse<byte[]> response) {
         try {
             return MAPPER.readTree(response.body());
         } catch (IOException noJson) {
             if (response.statusCode() == 200) {
                 throw CommandFailure.failed(
-                        "What answers at " + urls.get(current) + " is no schema registry: check " + login.option()
-                                + ".",
-                        noJson);
+                        "What answers at " + url + " is no schema registry: check " + login.option() + ".", noJson);
             }
             return MAPPER.createObjectNode();
         }

@@ -89,7 +89,7 @@ final class RegistryImport {
                 .filter(subject -> subject.config() != null)
                 .map(Subject::name)
                 .collect(Collectors.toSet());
-        for (Subject subject : new RegistryReader(target).read().subjects()) {
+        for (Subject subject : RegistryReader.ofBarnabas(target).read().subjects()) {
             if (subject.config() != null && !configured.contains(subject.name())) {
                 problems.add("The source does not have the settings of '" + Printable.of(subject.name())
                         + "': delete them here too.");

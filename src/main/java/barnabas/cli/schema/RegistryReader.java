@@ -14,11 +14,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Reads all that a registry holds, with requests that every registry has (rule R20). */
-record RegistryReader(RegistryClient registry) {
+/**
+ * Reads all that a registry holds, with requests that every registry has (rule R20).
+ *
+ * @param subjectsAtOnce how many subjects are read at the same time
+ */
+record RegistryReader(RegistryClient registry, int subjectsAtOnce) {
     /** Another 404, such as that of a proxy, does not show that something is absent. */
     private static final Set<Integer> ABSENT = Stream.of(
                     SchemaError.UNKNOWN_SUBJECT,
@@ -34,19 +40,23 @@ record RegistryReader(RegistryClient registry) {
     /** Confluent's registry cuts off longer lists of subjects. */
     private static final int PAGE_SUBJECTS = 10_000;
 
+    static RegistryReader ofBarnabas(RegistryClient registry) {
+        return new RegistryReader(registry, 8);
+    }
+
+    /** A hosted registry limits the rate of requests. */
+    static RegistryReader ofAnyRegistry(RegistryClient registry) {
+        return new RegistryReader(registry, 1);
+    }
+
     RegistryContent read() throws InterruptedException {
-        List<Subject> subjects = new ArrayList<>();
         Set<String> withVersions = subjectNames("");
         Set<String> all = new TreeSet<>(withVersions);
         all.addAll(subjectNames("&configured=true")); // Other registries ignore this parameter.
-        for (String name : all) {
-            Subject subject = subject(name);
-            if (subject.versions().isEmpty() && withVersions.contains(name)) {
-                throw CommandFailure.failed("The registry lists the subject '" + Printable.of(name)
-                        + "', and then denies it. If it was deleted meanwhile, repeat the command.");
-            }
-            subjects.add(subject);
-        }
+        List<Subject> subjects = all.stream()
+                .gather(Gatherers.mapConcurrent(
+                        subjectsAtOnce, name -> listedSubject(name, withVersions.contains(name))))
+                .toList();
         return new RegistryContent(
                 RegistryContent.FORMAT,
                 maxId(subjects),
@@ -68,6 +78,19 @@ record RegistryReader(RegistryClient registry) {
             page.forEach(name -> names.add(name.asText()));
         } while (names.size() > before);
         return names;
+    }
+
+    private Subject listedSubject(String name, boolean hasVersions) {
+        try {
+            Subject subject = subject(name);
+            if (subject.versions().isEmpty() && hasVersions) {
+                throw CommandFailure.failed("The registry lists the subject '" + Printable.of(name)
+                        + "', and then denies it. If it was deleted meanwhile, repeat the command.");
+            }
+            return subject;
+        } catch (InterruptedException anotherHasFailed) {
+            throw new CancellationException("subject=" + name);
+        }
     }
 
     private Subject subject(String name) throws InterruptedException {

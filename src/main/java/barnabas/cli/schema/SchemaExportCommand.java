@@ -31,7 +31,7 @@ final class SchemaExportCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        RegistryContent content = new RegistryReader(registry.client()).read();
+        RegistryContent content = RegistryReader.ofBarnabas(registry.client()).read();
         ExportFile.write(file, content);
         terminal.print("Exported " + content.versionCount() + " version(s) of "
                 + content.subjects().size() + " subject(s) to " + file + ".\n");

@@ -97,6 +97,7 @@ final class SchemaImportCommand extends Subcommand {
             return ExportFile.read(Path.of(from));
         }
         RegistryClient.Login login = new RegistryClient.Login("--from", from, fromUser, PASSWORD);
-        return new RegistryReader(new RegistryClient(login, () -> Trust.ofFiles(null, fromCa))).read();
+        return RegistryReader.ofAnyRegistry(new RegistryClient(login, () -> Trust.ofFiles(null, fromCa)))
+                .read();
     }
 }

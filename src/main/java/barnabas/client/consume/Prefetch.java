@@ -9,13 +9,15 @@ final class Prefetch {
     private static final long PERIOD_MS = 500;
 
     private final int recordsMax;
+    private long expected;
     private long period;
     private int taken;
     private int takenBefore;
     private boolean demanded;
 
-    Prefetch(int recordsMax) {
-        this.recordsMax = recordsMax;
+    Prefetch(ShareOptions options) {
+        this.recordsMax = options.bufferRecords();
+        this.expected = options.expectedRecords();
     }
 
     /** The stream waits for a record. */
@@ -26,6 +28,7 @@ final class Prefetch {
     void onTaken(long nowMs) {
         advance(nowMs);
         taken++;
+        expected--;
         demanded = false;
     }
 
@@ -36,7 +39,9 @@ final class Prefetch {
     /** How many records of each broker the buffer should have. With 0, the source has no buffer now. */
     int perBroker(int brokers, long nowMs) {
         advance(nowMs);
-        return Math.min(recordsMax, (taken + takenBefore) / 2) / Math.max(1, brokers);
+        // Fetches that are under way can still bring a whole buffer, so the last records come one at a time.
+        long beforeLast = Math.max(0, expected - recordsMax);
+        return (int) Math.min(recordsMax, Math.min(taken + takenBefore, beforeLast) / 2) / Math.max(1, brokers);
     }
 
     private void advance(long nowMs) {

@@ -91,7 +91,7 @@ public final class ShareConsumption {
         this.share = share;
         this.topics = topics;
         this.listener = listener;
-        this.prefetch = new Prefetch(share.bufferRecords());
+        this.prefetch = new Prefetch(share);
         this.fetcher = new ShareFetcher(prefetch, options);
         this.missingTopics = new MissingTopics(
                 new Subscribed(topics, null, Map.of(), null), options.waitsForTopics() || connection.createTopics());

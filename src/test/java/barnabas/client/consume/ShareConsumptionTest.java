@@ -94,7 +94,7 @@ class ShareConsumptionTest {
                         30_000,
                         true,
                         ConsumeOptions.Jumps.IGNORED),
-                new ShareOptions(8, Duration.ofSeconds(12)),
+                new ShareOptions(8, Long.MAX_VALUE, Duration.ofSeconds(12)),
                 "workers",
                 Set.of(TestMetadata.TOPIC),
                 new ShareConsumption.Listener() {

@@ -1,0 +1,20 @@
+package barnabas.client.consume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class PrefetchTest {
+    @Test
+    void aStreamWithAKnownEndHasAWholeBufferUntilThatEndIsNear() {
+        Prefetch prefetch = new Prefetch(new ShareOptions(500, 10_000, Duration.ofMinutes(5)));
+        for (int left = 9_999; left >= 0; left--) {
+            prefetch.onTaken(0);
+            assertThat(prefetch.perBroker(1, 0)).as("left=%d", left).isLessThanOrEqualTo(Math.max(0, left - 500));
+            if (left == 5_000) {
+                assertThat(prefetch.perBroker(1, 0)).isEqualTo(500);
+            }
+        }
+    }
+}
