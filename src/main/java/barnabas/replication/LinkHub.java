@@ -41,11 +41,13 @@ final class LinkHub extends AbstractActorWithTimers {
     private static final int CONNECTIONS_MAX = 1024;
 
     private static final Duration CLOSE_MAX = Duration.ofMillis(500);
+    private static final Duration TICK_WITHOUT_PEERS = Duration.ofSeconds(1);
     private static final long DROP_LOG_INTERVAL_MS = 1000;
 
     enum Command {
         /** Dial the brokers that are due. */
         DIAL,
+        FIRST_PEER,
         TICK,
         PING,
         CLOSE,
@@ -107,9 +109,15 @@ final class LinkHub extends AbstractActorWithTimers {
     private void onBound(Tcp.Bound event) {
         socket = getSender();
         socket.tell(TcpMessage.resumeAccepting(1), getSelf());
+        getTimers().startTimerAtFixedRate(Command.TICK, Command.TICK, TICK_WITHOUT_PEERS);
+        ActorRef self = getSelf();
+        router.firstPeer().thenRun(() -> self.tell(Command.FIRST_PEER, ActorRef.noSender()));
+        bound.complete(event.localAddress());
+    }
+
+    private void onFirstPeer() {
         getTimers().startTimerAtFixedRate(Command.TICK, Command.TICK, Duration.ofMillis(LinkRouter.TICK_MS));
         schedulePings();
-        bound.complete(event.localAddress());
     }
 
     private void onFailed(Tcp.CommandFailed failed) {
@@ -154,6 +162,7 @@ final class LinkHub extends AbstractActorWithTimers {
     private void onCommand(Command command) {
         switch (command) {
             case DIAL -> dial(router.nowAfterPauseCheckMs());
+            case FIRST_PEER -> onFirstPeer();
             case TICK -> onTick();
             case PING -> ping();
             case CLOSE -> close();

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
@@ -46,6 +47,7 @@ final class LinkRouter {
     private final LinkBudget outgoingBudget;
     private final LinkBudget incomingBudget;
     private final BrokerRequests requests;
+    private final CompletableFuture<Void> firstPeer = new CompletableFuture<>();
     private final CompletableFuture<BrokerId> fencedBy = new CompletableFuture<>();
     private final List<Consumer<TopicIdPartition>> leaderListeners = new CopyOnWriteArrayList<>();
     private final List<BiConsumer<BrokerId, List<TopicIdPartition>>> silenceListeners = new CopyOnWriteArrayList<>();
@@ -124,7 +126,7 @@ final class LinkRouter {
      */
     long nowAfterPauseCheckMs() {
         long now = nowMs();
-        if (now - tickedMs > TICK_MS + LATE_MS) {
+        if (now - tickedMs > TICK_MS + LATE_MS && !peers.isEmpty()) {
             onLocalPause(now);
         }
         return now;
@@ -158,12 +160,14 @@ final class LinkRouter {
     /** The links' timer has fired. */
     long tick() {
         long now = nowAfterPauseCheckMs();
-        synchronized (this) {
-            tickedMs = Math.max(tickedMs, now);
-        }
+        ticked(now);
         updateRelays(now);
         requests.expire(peers.values(), now);
         return now;
+    }
+
+    private synchronized void ticked(long now) {
+        tickedMs = Math.max(tickedMs, now);
     }
 
     /** The number of links at the last tick. */
@@ -244,11 +248,22 @@ final class LinkRouter {
 
     Peer peer(BrokerId broker) {
         Peer known = peers.get(broker);
-        return known != null
-                ? known
-                : peers.computeIfAbsent(
-                        broker,
-                        id -> new Peer(id, settings, silenceTimeout, formerLeaders, leaderIndex, incomingBudget));
+        return known != null ? known : addPeer(broker);
+    }
+
+    private Peer addPeer(BrokerId broker) {
+        if (peers.isEmpty()) {
+            ticked(nowMs()); // BEFORE a peer makes the slow ticks count as a pause
+        }
+        Peer peer = peers.computeIfAbsent(
+                broker, id -> new Peer(id, settings, silenceTimeout, formerLeaders, leaderIndex, incomingBudget));
+        firstPeer.complete(null);
+        return peer;
+    }
+
+    /** Completes when this broker learns of another one. Until then, it has nobody to watch, and its timers can rest. */
+    CompletionStage<Void> firstPeer() {
+        return firstPeer;
     }
 
     Collection<Peer> peers() {

@@ -25,6 +25,10 @@ final class SilenceTimer implements AutoCloseable {
     SilenceTimer(LinkRouter router, Runnable beforeCheck) {
         this.router = router;
         this.beforeCheck = beforeCheck;
+        router.firstPeer().thenRun(this::start);
+    }
+
+    private void start() {
         thread.scheduleWithFixedDelay(this::check, LinkRouter.TICK_MS, LinkRouter.TICK_MS, TimeUnit.MILLISECONDS);
     }
 

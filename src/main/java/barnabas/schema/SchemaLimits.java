@@ -58,6 +58,12 @@ public final class SchemaLimits {
     }
 
     public static boolean isUnicode(String text) {
-        return text.codePoints().noneMatch(point -> Character.getType(point) == Character.SURROGATE);
+        for (int at = 0; at < text.length(); at++) {
+            // A whole pair is one code point above these, and takes two places.
+            if (Character.isSurrogate(text.charAt(at)) && !Character.isSupplementaryCodePoint(text.codePointAt(at++))) {
+                return false;
+            }
+        }
+        return true;
     }
 }

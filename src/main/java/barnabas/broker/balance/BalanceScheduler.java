@@ -99,7 +99,7 @@ public final class BalanceScheduler {
     }
 
     private Behavior<Command> waiting(Duration time) {
-        timers.startSingleTimer(Wake.CHECK, time);
+        timers.startTimerWithFixedDelay(Wake.CHECK, time, CHECK_INTERVAL); // such timers share their wake-ups
         return Behaviors.receive(Command.class)
                 .onMessage(Wake.class, check -> check())
                 .onMessage(Ended.class, this::onEnded)
@@ -115,14 +115,15 @@ public final class BalanceScheduler {
             if (wanted != null) {
                 wanted.complete(Optional.empty());
             }
-            return waiting(CHECK_INTERVAL);
+            return Behaviors.same();
         }
         boolean isIdle = wanted == null
                 && image.equals(lastImage)
                 && plans.latest().map(plan -> plan.moves().isEmpty()).orElse(true);
         if (isIdle && System.nanoTime() - lastNanos < ROUND_INTERVAL.toNanos()) {
-            return waiting(CHECK_INTERVAL);
+            return Behaviors.same();
         }
+        timers.cancel(Wake.CHECK);
         lastImage = image;
         lastNanos = System.nanoTime();
         context.pipeToSelf(run(current, wanted), Ended::new);

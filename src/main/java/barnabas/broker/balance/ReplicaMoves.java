@@ -79,7 +79,7 @@ public final class ReplicaMoves {
     }
 
     private Behavior<Command> watching() {
-        timers.startSingleTimer(Wake.CHECK, CHECK_INTERVAL);
+        timers.startTimerWithFixedDelay(Wake.CHECK, CHECK_INTERVAL); // such timers share their wake-ups
         return Behaviors.receive(Command.class)
                 .onMessage(Wake.class, check -> check())
                 .onMessage(Completed.class, arrived -> onCompleted(arrived.moved()))
@@ -90,8 +90,9 @@ public final class ReplicaMoves {
     private Behavior<Command> check() {
         List<MovingPartition> moves = CompletedMoves.underWay(metadata.image(), this::leads, last);
         if (moves.isEmpty()) {
-            return watching();
+            return Behaviors.same();
         }
+        timers.cancel(Wake.CHECK);
         last = moves.getLast().name();
         context.pipeToSelf(findCompleted(moves), (moved, failure) -> new Completed(moved == null ? List.of() : moved));
         return Behaviors.same();
