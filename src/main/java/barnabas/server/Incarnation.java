@@ -186,10 +186,14 @@ final class Incarnation {
         ActorRef<NodeGuardian.Command> guardian = system;
         Duration most = stopTimes().actors();
         try {
-            AskPattern.<NodeGuardian.Command, Done>ask(guardian, NodeGuardian.Stop::new, most, system.scheduler())
+            NodeGuardian.Stopped stopped = AskPattern.<NodeGuardian.Command, NodeGuardian.Stopped>ask(
+                            guardian, NodeGuardian.Stop::new, most, system.scheduler())
                     .toCompletableFuture()
                     .get(most.toMillis(), TimeUnit.MILLISECONDS);
-            storage.close();
+            // Otherwise the journals still write, and the data directory stays locked until the actor system has ended.
+            if (stopped == NodeGuardian.Stopped.LOGS_CLOSED) {
+                storage.close();
+            }
         } catch (ExecutionException | TimeoutException unclean) {
             LOG.warn("the broker did not stop cleanly within {} ms", most.toMillis(), unclean);
         } catch (InterruptedException hurried) {

@@ -42,8 +42,13 @@ import org.jspecify.annotations.Nullable;
 final class NodeGuardian {
     sealed interface Command {}
 
-    /** Stops the broker. {@code replyTo} gets a reply when everything is closed. */
-    record Stop(ActorRef<Done> replyTo) implements Command {}
+    /** Stops the broker. {@code replyTo} gets a reply when everything is closed, or the time for that is over. */
+    record Stop(ActorRef<Stopped> replyTo) implements Command {}
+
+    enum Stopped {
+        LOGS_CLOSED,
+        LOGS_STILL_CLOSING
+    }
 
     /** Another broker or an operator has told this member to leave (rule F8). */
     private record Left() implements Command {}
@@ -112,10 +117,11 @@ final class NodeGuardian {
     private final Runnable onLeaving;
     private final CompletableFuture<Void> verified = new CompletableFuture<>();
     private final CompletableFuture<Done> closed = new CompletableFuture<>();
-    private final List<ActorRef<Done>> stopRequesters = new ArrayList<>();
+    private final List<ActorRef<Stopped>> stopRequesters = new ArrayList<>();
     private final WaitForAdmission admission = new WaitForAdmission();
     private long warnOutsideAt = System.nanoTime() + WARN_AFTER.toNanos();
     private boolean inOtherCluster;
+    private Stopped stopped = Stopped.LOGS_CLOSED;
 
     /** When the broker was told to stop, after which its process has a fixed time. */
     private @Nullable Long stopBegunNanos;
@@ -168,7 +174,7 @@ final class NodeGuardian {
                         return Behaviors.same();
                     })
                     .onMessage(Stop.class, stop -> {
-                        stop.replyTo().tell(Done.getInstance());
+                        stop.replyTo().tell(Stopped.LOGS_CLOSED);
                         return Behaviors.ignore();
                     })
                     .build();
@@ -506,6 +512,7 @@ final class NodeGuardian {
 
     private Behavior<Command> onCloseNow() {
         context.getLog().warn("the broker did not stop cleanly: its logs were not closed in time");
+        stopped = Stopped.LOGS_STILL_CLOSING;
         return closed();
     }
 
@@ -524,14 +531,14 @@ final class NodeGuardian {
 
     /** {@link Incarnation} ends the actor system, after the responses have been sent. */
     private Behavior<Command> finishStop() {
-        stopRequesters.forEach(replyTo -> replyTo.tell(Done.getInstance()));
+        stopRequesters.forEach(replyTo -> replyTo.tell(stopped));
         closed.complete(Done.getInstance());
         if (restartReason != null && stopRequesters.isEmpty()) {
             onRemoved.accept(restartReason);
         }
         return Behaviors.receive(Command.class)
                 .onMessage(Stop.class, stop -> {
-                    stop.replyTo().tell(Done.getInstance());
+                    stop.replyTo().tell(stopped);
                     return Behaviors.same();
                 })
                 .onAnyMessage(late -> Behaviors.same())

@@ -32,8 +32,9 @@ final class Prefetch {
         demanded = false;
     }
 
-    boolean isDemanded() {
-        return demanded;
+    /** Whether the stream waits, and the fetches under way cannot bring all the records that it is expected to take. */
+    boolean needsRecordBeyond(int requested) {
+        return demanded && (requested == 0 || requested < expected);
     }
 
     /** How many records of each broker the buffer should have. With 0, the source has no buffer now. */

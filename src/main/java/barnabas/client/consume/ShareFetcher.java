@@ -52,7 +52,10 @@ final class ShareFetcher {
         List<Leader> idle =
                 usable.stream().filter(leader -> !leader.session().isFetching()).toList();
         boolean hasLocks = sessions.stream().anyMatch(session -> !session.locks.isEmpty());
-        boolean needsRecord = prefetch.isDemanded()
+        int requested = usable.stream()
+                .mapToInt(leader -> leader.session().requestedRecords())
+                .sum();
+        boolean needsRecord = prefetch.needsRecordBeyond(requested)
                 && sessions.stream().allMatch(session -> session.locks.buffered() == 0)
                 && usable.stream().noneMatch(leader -> leader.session().isFetchingOne());
         Leader offering = usable.stream()

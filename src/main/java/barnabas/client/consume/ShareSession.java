@@ -81,6 +81,7 @@ final class ShareSession {
     private LastDeliveryHint receivedHint = LastDeliveryHint.NONE;
     private long fetchDueMs;
     private boolean fillsBuffer;
+    private int requestedRecords;
     private boolean hasResponded;
     private long deliveredAtMs;
 
@@ -111,6 +112,11 @@ final class ShareSession {
 
     boolean isFetchingOne() {
         return fetching && !fillsBuffer;
+    }
+
+    /** How many records the fetch that is under way may bring. */
+    int requestedRecords() {
+        return fetching ? requestedRecords : 0;
     }
 
     boolean isFetchOverdue() {
@@ -164,6 +170,7 @@ final class ShareSession {
                 .setMaxBytes((int) Math.max(1, Math.min(options.maxBytes(), bytes)));
         partitions = wanted;
         fetching = true;
+        requestedRecords = records;
         fetchDueMs = loop.nowMs() + waitMs;
         sentHint = hint;
         send(hint.addTo(request), (response, version) -> onFetched((ShareFetchResponseData) response, version));

@@ -45,7 +45,8 @@ public final class ChannelFile implements LogFile {
      * Opens a file for writes that bypass the page cache (O_DIRECT), which spares the kernel a copy and the write-back. They still
      * need {@link #force}. A file system that cannot do this for such blocks gets ordinary writes.
      *
-     * @param blockBytes divides the position and the length of each write, and the address of each buffer outside the heap
+     * @param blockBytes divides the position and the length of each write, and the address of each buffer. Use no buffer of the
+     *     heap: Java would copy it into an aligned one, and never free an unaligned one that it finds in its cache
      */
     public static LogFile openForBlocks(Path path, int blockBytes) throws IOException {
         try {

@@ -32,6 +32,8 @@ final class FlushLogFile {
     /** With the end offset of their last entry. */
     private final Map<CopiedLog, Long> logs = new LinkedHashMap<>();
 
+    private final ByteBuffer header = FlushLogFormat.alignedBuffer(FlushLogFormat.BLOCK_BYTES);
+
     /** Null until this process has emptied the file. */
     private @Nullable LogFile writing;
 
@@ -120,7 +122,7 @@ final class FlushLogFile {
         close(); // opening it again also replaces a file that somebody has deleted
         writing = ChannelFile.openForBlocks(path, FlushLogFormat.BLOCK_BYTES);
         salt = salts.nextLong();
-        end = write(FlushLogFormat.header(salt), 0);
+        end = write(header.clear().put(FlushLogFormat.header(salt)).flip(), 0);
         DurableFiles.syncFolder(folder);
         logs.clear();
     }

@@ -37,6 +37,11 @@ final class FlushLogFormat {
         return block.putInt(Crc.of(block, 0, HEADER_CRC_AT)).clear();
     }
 
+    /** A buffer outside the heap that begins at a block, so that the disk can read from it. */
+    static ByteBuffer alignedBuffer(int bytes) {
+        return ByteBuffer.allocateDirect(bytes + BLOCK_BYTES - 1).alignedSlice(BLOCK_BYTES);
+    }
+
     static long salt(ByteBuffer header) {
         return header.getLong(Integer.BYTES);
     }

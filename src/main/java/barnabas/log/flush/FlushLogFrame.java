@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 /** Builds one frame of the {@link FlushLog} after the other, in a buffer that grows on demand. For one thread. */
 final class FlushLogFrame {
     /** Outside the heap, so that neither the reads nor the write need another copy. */
-    private ByteBuffer buffer = allocate(FlushLogFormat.BLOCK_BYTES);
+    private ByteBuffer buffer = FlushLogFormat.alignedBuffer(FlushLogFormat.BLOCK_BYTES);
 
     private int bytesMax;
 
@@ -48,14 +48,9 @@ final class FlushLogFrame {
 
     private void growTo(int bytes) {
         if (bytes > buffer.capacity()) {
-            buffer = allocate(Integer.highestOneBit(bytes - 1) * 2).put(buffer.flip());
+            buffer = FlushLogFormat.alignedBuffer(Integer.highestOneBit(bytes - 1) * 2)
+                    .put(buffer.flip());
         }
-    }
-
-    /** The disk reads the frame from here, so it has to begin at a block. */
-    private static ByteBuffer allocate(int bytes) {
-        return ByteBuffer.allocateDirect(bytes + FlushLogFormat.BLOCK_BYTES - 1)
-                .alignedSlice(FlushLogFormat.BLOCK_BYTES);
     }
 
     /** The entries end at its position. */

@@ -7,6 +7,18 @@ import org.junit.jupiter.api.Test;
 
 class PrefetchTest {
     @Test
+    void theLastRecordsAreLeftToAFetchThatCanBringThemAll() {
+        Prefetch prefetch = new Prefetch(new ShareOptions(500, 2, Duration.ofMinutes(5)));
+        prefetch.onDemand();
+        assertThat(prefetch.needsRecordBeyond(1)).isTrue();
+        assertThat(prefetch.needsRecordBeyond(2)).isFalse();
+        prefetch.onTaken(0);
+        prefetch.onTaken(0);
+        prefetch.onDemand();
+        assertThat(prefetch.needsRecordBeyond(0)).as("a stream that goes on").isTrue();
+    }
+
+    @Test
     void aStreamWithAKnownEndHasAWholeBufferUntilThatEndIsNear() {
         Prefetch prefetch = new Prefetch(new ShareOptions(500, 10_000, Duration.ofMinutes(5)));
         for (int left = 9_999; left >= 0; left--) {
