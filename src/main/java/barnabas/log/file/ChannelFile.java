@@ -1,6 +1,5 @@
 package barnabas.log.file;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,8 +15,6 @@ import java.util.Set;
 public final class ChannelFile implements LogFile {
     private static final Set<StandardOpenOption> READ = Set.of(StandardOpenOption.READ);
     private static final Set<StandardOpenOption> WRITE = Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE);
-    private static final Set<OpenOption> WRITE_DIRECTLY =
-            Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE, ExtendedOpenOption.DIRECT);
 
     /**
      * The most bytes of the heap for one system call. Java copies heap buffers into direct buffers of the same size,
@@ -51,9 +48,15 @@ public final class ChannelFile implements LogFile {
     public static LogFile openForBlocks(Path path, int blockBytes) throws IOException {
         try {
             if (blockBytes % Files.getFileStore(path.getParent()).getBlockSize() == 0) {
-                return new ChannelFile(DurableFiles.open(path, WRITE_DIRECTLY));
+                // The option is in the module jdk.unsupported, which a runtime may lack, and which the compiler warns
+                // of.
+                OpenOption direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                        .getField("DIRECT")
+                        .get(null);
+                return new ChannelFile(
+                        DurableFiles.open(path, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE, direct)));
             }
-        } catch (IOException | UnsupportedOperationException refused) {
+        } catch (IOException | UnsupportedOperationException | ReflectiveOperationException refused) {
             // If the disk is at fault, the next line says so.
         }
         return open(path, true);
